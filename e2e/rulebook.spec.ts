@@ -71,7 +71,9 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   expect(await cluster.frame()).toBe(75);
   expect(await cluster.hash()).not.toBe(sound);
   await expect(page.getByRole('button', { name: 'Violated: One vote per term' })).toBeVisible();
-  await expect(rule(page, 'A node votes once in a term')).toContainText(/The broken rule made a difference (once|\d+ times), last at step \d+\./);
+  await expect(rule(page, 'A node votes once in a term')).toContainText(
+    /The broken rule made a difference (once|\d+ times), last at step \d+\./,
+  );
 
   const other = await context.newPage();
   const theirs = new ClusterPage(other);

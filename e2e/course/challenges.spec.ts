@@ -242,7 +242,10 @@ test('a challenge offers no command while it is loading', async ({ page }) => {
   await expect(cluster.button(/^Write/)).toBeVisible();
 });
 
-for (const [id, firstCommand] of [['20-two-nodes-down', 'Crash'], ['21-split-vote-by-hand', 'Time out']]) {
+for (const [id, firstCommand] of [
+  ['20-two-nodes-down', 'Crash'],
+  ['21-split-vote-by-hand', 'Time out'],
+]) {
   test(`on a phone, ${id} opens with its task and a way to act, and its picture stays whole and still`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     const player = await playerOf(page, id);

@@ -15,7 +15,7 @@ const store = (page: Page, items: object) => page.evaluate((texts) => void Objec
 
 async function visit(page: Page, [address, text]: Visit): Promise<void> {
   await page.goto(`./${address}`);
-  if (typeof text === 'string') await expect(page.locator('body')).toContainText(text);
+  if (typeof text === 'string' || text instanceof RegExp) await expect(page.locator('body')).toContainText(text);
   else await expectCommands(page, text.commands);
 }
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 
-/** An address, and a text that the page shows once it has opened it. */
-export type Visit = readonly [address: string, text: string | RegExp];
+/** An address, and a text that the page shows once it has opened it, or the number of commands in its challenge. */
+export type Visit = readonly [address: string, text: string | RegExp | { readonly commands: number }];
 
 interface WorkSample {
   readonly name: string;

@@ -110,6 +110,8 @@ export interface ExperimentSlides {
   readonly Slide: ComponentType<{ readonly experiment: string }>;
   /** Waits for all runs. Rejects with a sentence for the user. */
   readonly svgOf: (experiment: string, language: keyof Label) => Promise<ExperimentPicture>;
+  /** Computes the result before its slide is shown. Returns a function that stops computing. */
+  readonly prepare?: (experiment: string) => (() => void) | undefined;
   /** Needs no runs, so only a built-in experiment has one. */
   readonly smallPlot: (experiment: string) => ReactNode;
   readonly builtIns: (language: keyof Label) => readonly { readonly id: string; readonly title: string; readonly description: string }[];

@@ -60,7 +60,8 @@ export type SceneKind = 'situation' | 'question' | 'decision' | 'harm';
 export interface StorySteps {
   /** The node that decides; 0 if no single node does. */
   readonly node: NodeId;
-  readonly situation: Pair<FrameNumber>;
+  /** Absent if the picture would be nearly empty. The story then opens with its question, which also states the situation. */
+  readonly situation?: Pair<FrameNumber>;
   readonly question: Pair<FrameNumber>;
   /** Absent if the decision is itself the harm. */
   readonly decision?: Pair<FrameNumber>;
@@ -73,7 +74,7 @@ export interface StorySteps {
 }
 
 export interface StoryWords {
-  readonly situation: string;
+  readonly situation?: string;
   /** The event that the node must react to, in both runs. */
   readonly event: string;
   /** It must not give away the rule. */

@@ -4,7 +4,7 @@ import type { StorySteps } from './rule.ts';
 
 export const STORY_STEPS: Readonly<Record<RuleId, StorySteps>> = {
   majority: { node: 1, situation: [5, 5], question: [13, 13], decision: [14, 14], topics: [] },
-  'majority-suffices': { node: 1, situation: [4, 4], question: [6, 6], decision: [7, 7], topics: [] },
+  'majority-suffices': { node: 1, question: [6, 6], decision: [7, 7], topics: [] },
   'odd-size': {
     node: 1,
     situation: [22, 17],
@@ -60,7 +60,6 @@ export const STORY_STEPS: Readonly<Record<RuleId, StorySteps>> = {
   },
   'commit-majority': {
     node: 1,
-    situation: [8, 8],
     question: [9, 9],
     decision: [10, 10],
     topics: ['logs'],

@@ -51,8 +51,8 @@ const CLAIMS = {
     (run) => run.leaders === '1@1',
   ],
   'majority-suffices': [
-    (run) => run.isDown(3) && run.wins === 0,
-    (run) => run.voters(1) === '1,2' && run.sends('MsgVoteResp', 2, 1),
+    undefined,
+    (run) => run.isDown(3) && run.voters(1) === '1,2' && run.sends('MsgVoteResp', 2, 1),
     (run) => run.leaders === '1@1',
     (run) => run.isCandidate(1),
   ],
@@ -98,8 +98,8 @@ const CLAIMS = {
     (run) => run.node(2).vote === 1,
   ],
   'commit-majority': [
-    (run) => run.leaders === '1@1' && [1, 2, 3].every((id) => run.log(id) === ''),
-    (run) => run.sides === '1/2,3' && run.next().has(1, '1'),
+    undefined,
+    (run) => run.leaders === '1@1' && run.sides === '1/2,3' && run.next().has(1, '1'),
     (run) => run.has(1, '1') && run.waits('1'),
     (run) => run.acknowledged('1'),
   ],

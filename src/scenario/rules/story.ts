@@ -53,7 +53,7 @@ function wordsOf(kind: SceneKind, rule: RuleWords, story: StoryWords): SceneWord
 function sentencesOf(kind: SceneKind, rule: RuleWords, story: StoryWords): Omit<SceneWords, 'whatIf'> {
   switch (kind) {
     case 'situation':
-      return { headline: story.situation, detail: '' };
+      return { headline: story.situation ?? '', detail: '' };
     case 'question':
       return { headline: story.question, detail: story.event };
     case 'decision':

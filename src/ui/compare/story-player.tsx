@@ -70,15 +70,16 @@ function useArrowKeys(frame: RefObject<HTMLElement | null> | undefined, session:
   }, [frame, session]);
 }
 
-/** Returns undefined until the story shows its situation. After a rule has covered the page, it returns to the scene that it had reached. */
+/** Returns undefined until the story shows its first scene. After a rule has covered the page, it returns to the scene that it had reached. */
 function useStorySession(rule: CatalogueRule): Session | undefined {
   const text = useText();
   const [opened, setOpened] = useState<{ readonly rule: CatalogueRule; readonly session: Session }>();
-  const reached = useRef<RuleScene['kind']>('situation');
+  const reached = useRef<RuleScene['kind']>(undefined);
   const showScene = useEffectEvent(async (session: Session): Promise<boolean> => {
     await session.idle();
     const comparison = await comparisonFor(session, text).catch(() => undefined);
     await comparison?.showStart();
+    reached.current ??= comparison?.scene()?.kind;
     while (comparison !== undefined && comparison.scene()?.kind !== reached.current && (await comparison.turnScene(1, false)));
     return comparison?.scene() !== undefined;
   });

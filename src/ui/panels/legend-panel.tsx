@@ -29,7 +29,13 @@ export function LegendPanel(): ReactNode {
   return (
     <section aria-label={legend.title}>
       <h2 className="hidden-text">{legend.title}</h2>
-      {view === 'space-time' ? <ul className={styles.rows}><DiagramRows /></ul> : <StageGroups view={view} />}
+      {view === 'space-time' ? (
+        <ul className={styles.rows}>
+          <DiagramRows />
+        </ul>
+      ) : (
+        <StageGroups view={view} />
+      )}
     </section>
   );
 }

@@ -22,15 +22,21 @@ export function LegendRow({ name, means, topic, size, sample, children }: Legend
   const [width, height] = [Math.max(SAMPLE_WIDTH, (size?.width ?? 0) + 14), Math.max(24, size?.height ?? 0)];
   return (
     <li className={styles.row} data-topic={topic}>
-      {sample !== undefined ? <span className={styles.sample} style={{ width }}>{sample}</span> : <svg
-        className={styles.picture}
-        width={width}
-        height={height}
-        viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`}
-        aria-hidden="true"
-      >
-        {children}
-      </svg>}
+      {sample !== undefined ? (
+        <span className={styles.sample} style={{ width }}>
+          {sample}
+        </span>
+      ) : (
+        <svg
+          className={styles.picture}
+          width={width}
+          height={height}
+          viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`}
+          aria-hidden="true"
+        >
+          {children}
+        </svg>
+      )}
       <span>
         <b>{name}</b> {means}
       </span>

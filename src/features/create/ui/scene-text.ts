@@ -23,7 +23,9 @@ export function sceneTextAt(run: NarratedRun, frame: FrameNumber, text: Catalogu
   const { headline, reason } = stepAt({ ...run, scenes }, frame).sentences(text);
   // A vertical bar would end the scene's name.
   const name = fitted(headline.text.replaceAll('|', '/'), BOOKMARK_LENGTH);
-  const sentences = [name === headline.text ? [] : headline.text, reason?.text ?? []].flat();
+  // The author may go on to crash that leader, so the note makes no forecast.
+  const explanation = reason?.text.replace(text.outcome.stays, '').trim();
+  const sentences = [name === headline.text ? [] : headline.text, explanation || []].flat();
   return { name, note: fitted(text.screen.sentences(sentences), NOTE_LENGTH) };
 }
 

@@ -73,12 +73,27 @@ interface Part {
 }
 
 /** Returns a frame for each entry in a part of the log. The frames drive stepping and playback, and no node is drawn from them. */
-export function recordingOf(words: RealLogText, log: NamedLog, { from, to }: Part): { readonly name: string; readonly setup: ClusterSetup; readonly frames: readonly Frame[] } {
+export function recordingOf(
+  words: RealLogText,
+  log: NamedLog,
+  { from, to }: Part,
+): { readonly name: string; readonly setup: ClusterSetup; readonly frames: readonly Frame[] } {
   const members = membersOf(log);
-  const frames = log.steps.slice(from, to).map((step, number): Frame => ({ ...EMPTY_FRAME, number, time: number * PACE, told: toldOf(words, members, step) }));
+  const frames = log.steps
+    .slice(from, to)
+    .map((step, number): Frame => ({ ...EMPTY_FRAME, number, time: number * PACE, told: toldOf(words, members, step) }));
   const entryAt = (time: number): string => `${log.steps[from + Math.round(time / PACE)]?.index ?? ''}`;
   const setup: ClusterSetup = { ...DEFAULT_SETUP, voters: 1, logs: { members: [idText(log.member)], clock: entryAt, tick: entryAt } };
   return { name: words.title, setup, frames };
 }
 
-const EMPTY_FRAME = { event: { type: 'line', node: 1 }, nodes: [unborn(1)], flights: [], links: [], calls: [], facts: [], violations: [], hash: 0 } as const;
+const EMPTY_FRAME = {
+  event: { type: 'line', node: 1 },
+  nodes: [unborn(1)],
+  flights: [],
+  links: [],
+  calls: [],
+  facts: [],
+  violations: [],
+  hash: 0,
+} as const;

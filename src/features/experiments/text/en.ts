@@ -154,6 +154,7 @@ export const EXPERIMENTS_EN = {
   ours: 'Flotilla',
   splitVotes: 'Split votes',
   published: 'Published figures (ms)',
+  calibrated: 'The simulated latency was chosen to match the paper’s data.',
   calibration: 'We chose this latency by comparing models with the paper’s data: a calibration, not a prediction.',
   details: 'Details',
   measure: 'Measure',

@@ -130,6 +130,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   ours: 'Flotilla',
   splitVotes: '选票瓜分',
   published: '已发表的数据 (ms)',
+  calibrated: '模拟的延迟是为了与论文的数据吻合而选定的。',
   calibration: '该延迟是将多个模型与论文数据比较后选定的：两者吻合是校准的结果，不是预测。',
   details: '详情',
   measure: '指标',

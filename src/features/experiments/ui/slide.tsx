@@ -19,7 +19,14 @@ import { type JobState, jobOf } from './job.ts';
 import { type PlotState, usePlotState } from './plot-state.ts';
 import { Completion, Incidents, Problem, Progress, Verdict } from './status.tsx';
 
-export function SlideBody({ state, children }: { readonly state: PlotState; readonly children?: ReactNode }): ReactNode {
+interface SlideBodyProps {
+  readonly state: PlotState;
+  /** Replaces the list of the experiment's settings. */
+  readonly footnote?: string | undefined;
+  readonly children?: ReactNode;
+}
+
+export function SlideBody({ state, footnote, children }: SlideBodyProps): ReactNode {
   const { report, job, selected } = state;
   return (
     <div className={styles.slide}>
@@ -33,13 +40,15 @@ export function SlideBody({ state, children }: { readonly state: PlotState; read
       <Progress job={job} />
       <Completion job={job} report={report} />
       <p className={styles.headline}>{selected === undefined ? report.summary : report.headline(selected.variant)}</p>
-      <p className={styles.assumptions}>{report.assumptions}</p>
+      <p className={styles.assumptions}>{footnote ?? report.assumptions}</p>
     </div>
   );
 }
 
 function ValidSlide({ open }: { readonly open: OpenExperiment }): ReactNode {
-  return <SlideBody state={usePlotState(open, {})} />;
+  const { calibrated } = useWords(EXPERIMENT_WORDS).experiments;
+  // A plot with the paper's measurements needs the room of the settings, which the handout lists.
+  return <SlideBody state={usePlotState(open, {})} footnote={open.builtIn?.paperPercentiles && calibrated} />;
 }
 
 function Slide({ experiment }: { readonly experiment: string }): ReactNode {
@@ -77,6 +86,10 @@ async function svgOf(experiment: string, language: Language): ReturnType<Experim
 export const SLIDES: ExperimentSlides = {
   Slide,
   svgOf,
+  prepare: (experiment) => {
+    const open = openExperiment(experiment);
+    return 'file' in open ? jobOf(open).watch() : undefined;
+  },
   smallPlot: (experiment) => {
     const builtIn = BUILT_IN.find(({ id }) => id === experiment);
     return builtIn && <CardPlot id={builtIn.id} />;

@@ -14,6 +14,7 @@ import { asksQuestions, STOPS, useHall, useHallScene, usePresentedLesson } from 
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
 import { LinkNotice } from './link-notice.tsx';
+import { NextExperiment } from './next-experiment.tsx';
 import styles from './present.module.css';
 import { PresenterControls } from './presenter-controls.tsx';
 import { SceneWords } from './scene-words.tsx';
@@ -87,6 +88,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
       {lesson === null && hasRun && <RunSlide hasSpeakerWindow={speaker.isInUse} />}
       {!hasRun && <LinkNotice key={`notice ${place?.position}`} />}
       {place !== undefined && part !== undefined && !('text' in part) && <NextSlidePictures place={place} />}
+      {place !== undefined && <NextExperiment place={place} />}
       <Ink key={show.page} on={show.ink} />
       <Laser />
       {(lesson !== null || !hasRun) && <SlideAnnouncer parent={root} slide={`${place?.position} ${lesson?.id} ${failure}`} />}

@@ -56,11 +56,12 @@ function Property({ property, violation, onShown }: PropertyProps) {
     <li className={styles.property} data-broken={violation !== undefined}>
       <Icon name={violation === undefined ? 'check' : 'alert'} size={16} />
       <div>
-<p>
+        <p>
           <strong>{propertyLabel(text, property)}</strong>{' '}
-<span className={violation === undefined ? 'hidden-text' : undefined}>
+          <span className={violation === undefined ? 'hidden-text' : undefined}>
             {violation === undefined ? top.safety.holds : text.trouble.chip(top.safety.broken(violation.frame), violation.expected)}
-</span></p>
+          </span>
+        </p>
         {violation !== undefined && <p>{text.faults.where(violation.nodes, violation.term, violation.index)}</p>}
         <p className={styles.muted}>{text.propertyMeans[property]}</p>
         {expected !== undefined && <p>{expected}</p>}
@@ -74,6 +75,7 @@ function Property({ property, violation, onShown }: PropertyProps) {
             {top.safety.showBroken}
           </Button>
         )}
-      </div></li>
+      </div>
+    </li>
   );
 }

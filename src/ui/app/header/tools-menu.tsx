@@ -11,7 +11,9 @@ import { openScreen } from '../screens/laboratory-run.ts';
 import { AREA_SCREENS, SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
 import { SettingsItems } from './settings-menu.tsx';
 
-const LISTED = SCREENS.filter(({ name, listedAs, parent }) => listedAs !== undefined && parent === undefined && name !== LAB.screen).sort((a, b) => Number(a.isListedLast === true) - Number(b.isListedLast === true));
+const LISTED = SCREENS.filter(({ name, listedAs, parent }) => listedAs !== undefined && parent === undefined && name !== LAB.screen).sort(
+  (a, b) => Number(a.isListedLast === true) - Number(b.isListedLast === true),
+);
 
 export function ToolsMenu({ screen, isCompact }: { readonly screen: FeatureScreen; readonly isCompact: boolean }): ReactNode {
   const { layout, language, palette, screen: words } = useText();

@@ -35,7 +35,11 @@ export const MENU_ACTIONS: readonly Action[] = [
     applies: ({ frame }) => frame.nodes.length > 1,
     run: ({ session, frame }) => showLinkFaults(session, frame),
   },
-  { label: ({ commandMenus }) => commandMenus.nodeFaults, keywords: ({ commandMenus }) => commandMenus.nodeFaultsKeywords, run: ({ session, frame }) => showNodeFaults(session, leaderOf(frame)?.id ?? 1) },
+  {
+    label: ({ commandMenus }) => commandMenus.nodeFaults,
+    keywords: ({ commandMenus }) => commandMenus.nodeFaultsKeywords,
+    run: ({ session, frame }) => showNodeFaults(session, leaderOf(frame)?.id ?? 1),
+  },
   {
     label: ({ palette, steady }) => palette.toggle(steady.writes),
     keywords: ({ steady }) => steady.writesMean,

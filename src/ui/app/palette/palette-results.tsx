@@ -71,7 +71,7 @@ function PaletteResults({
             onClick={() => onChoose(found[i])}
           >
             <span className={isExample && styles.example}>
-{isExample && <Icon name="search" size={16} />}
+              {isExample && <Icon name="search" size={16} />}
               {name}
               {detail !== undefined && <small className={styles.detail}> {detail}</small>}
             </span>

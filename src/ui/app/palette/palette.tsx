@@ -45,10 +45,10 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
   };
   const choose = (row: Row | undefined): void => {
     if (row?.isExample) {
- setQuery({ text: row.name, moves: 0, isSubmitted: false });
- field.current?.focus();
- return;
-}
+      setQuery({ text: row.name, moves: 0, isSubmitted: false });
+      field.current?.focus();
+      return;
+    }
     setQuery({ ...query, isSubmitted: false });
     if (row?.run === undefined) return;
     close(true);
@@ -56,7 +56,8 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
   };
   return (
     <dialog {...modal} className={`${frame.dialog} ${styles.dialog}`} aria-label={palette.title} data-part="search">
-      <input ref={field}
+      <input
+        ref={field}
         className={styles.find}
         type="text"
         role="combobox"

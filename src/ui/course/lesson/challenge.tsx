@@ -128,7 +128,7 @@ function ChallengeHead({ run, attempt, children }: ChallengeProps & { readonly c
       {children}
       <Button onClick={attempt.restart}>{words.restart}</Button>
       <span className={styles.space} />
-<AlgorithmName run={run} />
+      <AlgorithmName run={run} />
       {(of.source === undefined || attempt.outcome.type === 'solved') && <EditCopy of={of} inHead />}
       {of.source === undefined && place === undefined && (
         <Button kind="icon" label={words.challenges} onClick={() => navigate({ screen: 'learn', parameters: { part: 'challenges' } })}>

@@ -10,7 +10,7 @@ import styles from './node-faults.module.css';
 
 const PLAIN: CrashChoice = { keep: 0, tornBytes: 0 };
 
-export function CrashMenu({ node, onDone }: { readonly node: NodeView; readonly onDone?: () => void }) {
+export function CrashMenu({ node }: { readonly node: NodeView }) {
   const session = useSession();
   const text = useText();
   const words = text.faults.crash;
@@ -22,7 +22,6 @@ export function CrashMenu({ node, onDone }: { readonly node: NodeView; readonly 
   const choice = { keep, tornBytes: Math.min(wanted.tornBytes, longest) };
   const crash = () => {
     void session.act({ type: 'crash', node: node.id, survive: choice });
-    onDone?.();
   };
   return (
     <section className={styles.box} aria-label={words.title}>

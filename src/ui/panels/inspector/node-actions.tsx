@@ -70,7 +70,11 @@ function FaultsSection({ node, frame }: NodeActionsProps): ReactNode {
   const { menu } = useText().faults;
   const { isShown } = nodeFaults.useValue();
   return (
-    <details className={styles.section} open={isShown} onToggle={({ currentTarget }) => nodeFaults.set(session, { isShown: currentTarget.open })}>
+    <details
+      className={styles.section}
+      open={isShown}
+      onToggle={({ currentTarget }) => nodeFaults.set(session, { isShown: currentTarget.open })}
+    >
       <summary>{menu.show}</summary>
       {isShown && <NodeFaults node={node} frame={frame} />}
     </details>

@@ -34,19 +34,19 @@ test.each([
 });
 
 test.each([
-['isStale', 'lower-term'],
-['mayVote', 'one-vote'],
-['isUpToDate', 'election-restriction'],
-['electionJitter', 'random-timeouts'],
-['mayStayLeader', 'check-quorum'],
-['previousMatches', 'consistency-check'],
-['replaceFrom', 'conflicts-only'],
-['followerCommit', 'commit-limit'],
-['mayCommit', 'own-term-commit'],
-['entersJoint', 'joint-consensus'],
-['isRepeated', 'serial-numbers'],
-['mayRead', 'commit-before-read'],
-['confirmedReads', 'read-index'],
+  ['isStale', 'lower-term'],
+  ['mayVote', 'one-vote'],
+  ['isUpToDate', 'election-restriction'],
+  ['electionJitter', 'random-timeouts'],
+  ['mayStayLeader', 'check-quorum'],
+  ['previousMatches', 'consistency-check'],
+  ['replaceFrom', 'conflicts-only'],
+  ['followerCommit', 'commit-limit'],
+  ['mayCommit', 'own-term-commit'],
+  ['entersJoint', 'joint-consensus'],
+  ['isRepeated', 'serial-numbers'],
+  ['mayRead', 'commit-before-read'],
+  ['confirmedReads', 'read-index'],
 ])('%s has the title and the group that Compare gives to %s', (name, id) => {
   const { en, zh, group } = ruleById(id);
   expect([EN, ZH].map(({ rulebook }) => rulebook.rule[name].title)).toEqual([en.title, zh.title]);

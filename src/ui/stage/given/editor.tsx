@@ -30,9 +30,9 @@ export function LogsEditor() {
     <section className={styles.editor} aria-label={words.name} data-part="logs-editor" data-answers={showsAnswers}>
       <div className={styles.rows}>
         <div data-paper="no">
-<h2 className={styles.headline}>{words.headline}</h2>
-<p className={styles.reason}>{words.hint}</p>
-</div>
+          <h2 className={styles.headline}>{words.headline}</h2>
+          <p className={styles.reason}>{words.hint}</p>
+        </div>
         <header className={styles.bar} data-paper="no">
           <Button kind="strong" onClick={() => session.play()}>
             {words.run}

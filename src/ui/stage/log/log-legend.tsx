@@ -42,7 +42,11 @@ export function EntryStateRows(): ReactNode {
       key={item}
       name={names[item]}
       means={text.layout.legend.inLogs[item]}
-      sample={<span className={styles.legend} style={termColours(1)} {...tipProps(item, text)}><Sample item={item} /></span>}
+      sample={
+        <span className={styles.legend} style={termColours(1)} {...tipProps(item, text)}>
+          <Sample item={item} />
+        </span>
+      }
     />
   ));
 }
@@ -71,7 +75,13 @@ export function LogKey({ items, term, width }: LogKeyProps): ReactNode {
     <ul className={styles.key} style={termColours(term)} aria-label={text.marks.key.title} data-part="log-key">
       {shown.map((item) => (
         <li key={item} {...tipProps(item, text)}>
-          {item === 'term' ? <span className={styles.swatch} data-sample="term" aria-hidden="true">{term}</span> : <Sample item={item} />}
+          {item === 'term' ? (
+            <span className={styles.swatch} data-sample="term" aria-hidden="true">
+              {term}
+            </span>
+          ) : (
+            <Sample item={item} />
+          )}
           {names[item]}
         </li>
       ))}

@@ -89,6 +89,10 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   // A slide or a figure goes from scene to scene, and may never show the steps at which an entry is in memory.
   const keepsUnsaved = props.history.hasHadUnsavedEntry && (playing || (slide === undefined && !isWatched));
   const hasBareTerms = geometry.foldedColumns > 0 || !geometry.showsCommands;
+  const items = keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hasBareTerms, hidden, keepsUnsaved });
+  const term = leaderOf(frame)?.term ?? 1;
+  // A slide may have no line for the key. It still says what folded cells show, if that fits beside the tally.
+  const hasCornerKey = isLast && keyTop === undefined && slide !== undefined && geometry.foldedColumns > 0 && items.includes('term');
   const hasSpareLine = tallyLines > lines.length + Number(keyTop !== undefined);
   const isLoose = scale > 1 ? tallyLines > 1 && lines.length < 2 : slide !== undefined && hasSpareLine;
   const gap = isLoose ? BELOW_FOOT : 0;
@@ -99,11 +103,12 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
       {hasQuestion && !playing && hasLink && !isCommitted && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
       {keyTop !== undefined && (
         <div className={styles.key} style={{ top: keyTop, left }}>
-          <LogKey
-            items={keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hasBareTerms, hidden, keepsUnsaved })}
-            term={leaderOf(frame)?.term ?? 1}
-            width={width - left - (keyHeight > 0 ? (aside?.width ?? 0) : 0)}
-          />
+          <LogKey items={items} term={term} width={width - left - (keyHeight > 0 ? (aside?.width ?? 0) : 0)} />
+        </div>
+      )}
+      {hasCornerKey && (
+        <div className={styles.key} style={{ top: gap, right: besideTally + left }}>
+          <LogKey items={['term']} term={term} width={width - 3 * left - widthOfLines(lines.slice(0, 1)) * scale} />
         </div>
       )}
       {aside && (

@@ -88,7 +88,13 @@ export const LAYOUT_EN = {
     entry: 'entry',
     entryMeans: 'shows its term and its command, or only its term if it is narrow',
     inLogs: {
-unstable: 'may be lost in a crash', stable: 'survives a crash of this node', committed: 'every future leader will have it', match: 'how far the leader knows that this log matches its own', 'in-flight': 'entries that are on their way to this node', next: 'the next entry that the leader will send'},
+      unstable: 'may be lost in a crash',
+      stable: 'survives a crash of this node',
+      committed: 'every future leader will have it',
+      match: 'how far the leader knows that this log matches its own',
+      'in-flight': 'entries that are on their way to this node',
+      next: 'the next entry that the leader will send',
+    },
     progress: 'the next entry that the leader sends, and the last one known to be replicated',
   },
 };

@@ -160,12 +160,12 @@ export const COURSE_ZH: Catalogue['course'] = {
         ? '挑战成功。目前没有已知的更短解法。'
         : `挑战成功，用了 ${used} 条命令。已知有只用 ${best} 条的解法。`,
   howToAct: {
-tap: (example) => `轻点一个节点，即可看到它的命令，例如“${example}”。图的下方还有其他命令。`,
-click: (example) => `点击一个节点，即可看到它的命令，例如“${example}”。图的下方还有其他命令。`,
-buttons: '请用图下方的按钮下达命令。',
-members: '要变更成员，请选择“详情 → 节点与选项”。',
-terminal: '请在节点的终端中输入命令。',
-},
+    tap: (example) => `轻点一个节点，即可看到它的命令，例如“${example}”。图的下方还有其他命令。`,
+    click: (example) => `点击一个节点，即可看到它的命令，例如“${example}”。图的下方还有其他命令。`,
+    buttons: '请用图下方的按钮下达命令。',
+    members: '要变更成员，请选择“详情 → 节点与选项”。',
+    terminal: '请在节点的终端中输入命令。',
+  },
   solvedBriefly: '挑战成功。',
   refused: (command) => `本挑战不允许使用“${command}”。请撤销或重新开始。`,
   lost: (reason) => `这次尝试失败了。${reason}`,

@@ -120,7 +120,7 @@ const MENU: Faults['menu'] = {
     lose: '销毁磁盘',
   },
   bar: { 'in-force': '已生效。', 'node-is-up': '请先让该节点宕机。', 'disk-is-lost': '磁盘已丢失。' },
-  clockRate: '每个 tick 耗时',
+  clockRate: '将每个 tick 设为',
   clockRates: (perMille) => `${perMille / 10} %${perMille > 1_000 ? '（慢）' : '（快）'}`,
   flushTime: '将每次刷盘放慢到',
   time: (micros) => (micros >= 1_000_000 ? `${micros / 1_000_000} s` : `${micros / 1_000} ms`),

@@ -85,7 +85,13 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     entry: '条目',
     entryMeans: '显示任期和命令；格子较窄时只显示任期',
     inLogs: {
-unstable: '宕机时可能丢失', stable: '该节点宕机后仍然保留', committed: '以后的每个领导者都会拥有它', match: '领导者已知该日志与自己一致到哪里', 'in-flight': '正在发往该节点的条目', next: '领导者将要发送的下一个条目'},
+      unstable: '宕机时可能丢失',
+      stable: '该节点宕机后仍然保留',
+      committed: '以后的每个领导者都会拥有它',
+      match: '领导者已知该日志与自己一致到哪里',
+      'in-flight': '正在发往该节点的条目',
+      next: '领导者将要发送的下一个条目',
+    },
     progress: '领导者要发送的下一个条目，以及已知复制成功的最后一个条目',
   },
 };

@@ -133,7 +133,11 @@ const RULE: Rulebook['rule'] = {
   },
   entersJoint: { title: '成员变更经过联合共识', says: '同时变更多个成员要经过联合配置，新旧成员因此不会各自做出决定。' },
   mayAutoLeave: { title: '联合共识终将退出', says: '启用自动退出时，联合配置一经应用，领导者就退出联合共识。', no: '尚不能退出联合共识' },
-  isRepeated: { title: '重复的请求只执行一次', says: '对已执行过的请求，直接返回保存的响应，不再重复执行。', no: '重试的请求得到了保存的响应' },
+  isRepeated: {
+    title: '重复的请求只执行一次',
+    says: '对已执行过的请求，直接返回保存的响应，不再重复执行。',
+    no: '重试的请求得到了保存的响应',
+  },
   mayRead: { title: '新领导者先提交再读取', says: '领导者提交了当前任期的条目之后，才响应读请求。', no: '读请求等待了该任期的首次提交' },
   mayTrustLease: {
     title: '租约需要 CheckQuorum',

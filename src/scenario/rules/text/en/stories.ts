@@ -27,8 +27,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['Node 1 remains a candidate, because it needs three votes.', 'Node 1 becomes the leader.'],
   },
   'majority-suffices': {
-    situation: 'Node 3 has crashed, and there is no leader yet.',
-    event: 'Node 1 campaigns and gets node 2’s vote. It has heard nothing from node 3.',
+    event: 'Node 3 has crashed. Node 1 campaigns, and gets node 2’s vote.',
     question: 'Should node 1 wait for node 3?',
     whatIf: 'What if a candidate needed every vote?',
     reactions: ['Node 1 becomes the leader with two votes.', 'Node 1 waits for the third vote.'],
@@ -86,8 +85,7 @@ export const STORY_WORDS_EN: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['Node 2 denies its vote, because its own log ends in a later term.', 'Node 2 votes for the longer log.'],
   },
   'commit-majority': {
-    situation: 'Node 1 leads term 1, and all logs are empty.',
-    event: 'Node 1 is cut off just before a client sends it x=1.',
+    event: 'The leader, node 1, is cut off just before a client sends it x=1.',
     question: 'When should node 1 answer the client?',
     whatIf: 'What if the leader committed without a majority?',
     reactions: ['Node 1’s messages are lost, so it waits for a second copy of x=1.', 'Node 1 commits x=1, and answers “ok” at once.'],

@@ -27,8 +27,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['节点 1 仍是候选人，因为它需要三票。', '节点 1 成为领导者。'],
   },
   'majority-suffices': {
-    situation: '节点 3 已崩溃，集群还没有领导者。',
-    event: '节点 1 参选，得到了节点 2 的选票，但还没有收到节点 3 的回复。',
+    event: '节点 3 已崩溃。节点 1 参选，得到了节点 2 的选票。',
     question: '节点 1 应该等待节点 3 吗？',
     whatIf: '如果候选人需要全部选票，会怎样？',
     reactions: ['节点 1 以两票当选。', '节点 1 继续等待第三票。'],
@@ -86,8 +85,7 @@ export const STORY_WORDS_ZH: Readonly<Record<RuleId, StoryWords>> = {
     reactions: ['节点 2 的日志止于更晚的任期，所以拒绝投票。', '节点 2 投票给更长的日志。'],
   },
   'commit-majority': {
-    situation: '节点 1 是任期 1 的领导者，所有日志都是空的。',
-    event: '就在客户端发来 x=1 之前，节点 1 被隔离了。',
+    event: '就在客户端发来 x=1 之前，领导者节点 1 被隔离了。',
     question: '节点 1 应该何时响应客户端？',
     whatIf: '如果领导者不等多数派就提交，会怎样？',
     reactions: ['节点 1 的消息丢失了，它继续等待 x=1 的第二个副本。', '节点 1 提交 x=1，立即响应成功。'],

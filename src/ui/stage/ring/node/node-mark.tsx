@@ -84,7 +84,14 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} hasBadge={hasBadge} />
       {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} hasBadge={hasBadge} />}
       {detail !== 'dot' && (
-        <NodeFace node={node} detail={detail} role={role} termBefore={news.termBefore} hidesTerm={hidden.includes('terms')} onTerm={selected ? onSelectTerm : undefined} />
+        <NodeFace
+          node={node}
+          detail={detail}
+          role={role}
+          termBefore={news.termBefore}
+          hidesTerm={hidden.includes('terms')}
+          onTerm={selected ? onSelectTerm : undefined}
+        />
       )}
       {labels?.badge && <Badge badge={labels.badge} role={role} isStale={standing === 'stale'} sizes={sizes} />}
       {labels && <NodeNote node={node} items={labels.note} sizes={sizes} onSelectCause={props.onSelectCause} />}

@@ -5,7 +5,7 @@ import type { Majority } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow, unusualGoal } from '#view/stage';
 import type { MarkOf } from '#view/step';
-import { faceName,  isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
+import { faceName, isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
 
 /** The step's cause, if it is written at this node. */
 export type NodeCause = Extract<NoteItem, { readonly type: 'words' }>;
