@@ -232,3 +232,11 @@ test('the contents lead to a section, and Back and a reload return to the reader
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
 });
+
+test('the tables of Inside etcd’s first chapter fit 320 pixels', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 });
+  await page.goto('./#learn?chapter=library');
+  await expect(page.getByRole('cell', { name: 'readStateC' })).toBeAttached();
+  const excess = (tables) => Math.max(...tables.map((table) => table.offsetWidth - table.parentElement.clientWidth));
+  await expect.poll(() => page.getByRole('table').evaluateAll(excess)).toBeLessThanOrEqual(0);
+});

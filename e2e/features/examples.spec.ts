@@ -20,3 +20,12 @@ for (const [screen, example, result] of [
     await expect(page.getByRole('button', { name: 'Delete the copies' })).toHaveCount(0);
   });
 }
+
+test('an incident’s picture calls each member by its name alone', async ({ page }) => {
+  await page.goto('./#?screen=log-analysis');
+  await page.getByRole('link', { name: 'A network partition' }).click();
+  await page.getByText('Show step by step').first().click();
+  const member = page.locator('[data-mark="node"][data-node="1"]');
+  await expect(member.getByText(/^m?1$/)).toHaveText(['m1']);
+  await expect(page.getByText('m3 has 1 vote in term 5')).toBeVisible();
+});

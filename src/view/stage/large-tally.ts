@@ -17,6 +17,8 @@ export interface LargeTally extends Tally {
   readonly entry: string;
   /** Another node could be counting too, so even a short sentence names this one. */
   readonly hasRival: boolean;
+  /** The node's name in the logs of a real cluster. */
+  readonly member?: string | undefined;
 }
 
 /** The order of the tallies of one node. */
@@ -35,7 +37,7 @@ export function rankTallies<Each extends Tally>(
 }
 
 /** Returns the wordings of what has been counted, from long to short. */
-function countWordings({ node, majority, entry, hasRival }: LargeTally, { have }: Half, { marks }: Catalogue): readonly string[] {
+function countWordings({ node, majority, entry, hasRival, member }: LargeTally, { have }: Half, { marks }: Catalogue): readonly string[] {
   const { of, pending, term } = majority;
   const { sentences, counts, saving, won } = marks.largeTally;
   const inTerm = (words: string): string => (term === undefined ? words : `${words} ${marks.inTerm(term)}`);
@@ -45,6 +47,7 @@ function countWordings({ node, majority, entry, hasRival }: LargeTally, { have }
   const briefs = isSaving
     ? [saving.brief]
     : [counts[of](have.length, entry), ...(of === 'copies' ? [marks.copies.known(have.length)] : [])];
+  if (member !== undefined && !isSaving) return briefs.map((brief) => inTerm(marks.largeTally.ofMember(member, brief)));
   const named = hasRival ? briefs.map((brief) => marks.at(node, brief)) : briefs;
   return [sentence, ...named].map(inTerm);
 }

@@ -89,10 +89,10 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
           <p ref={reveal} className={own.verdict} data-solved={isSolved}>
             {verdict}
             {advice !== '' && <span className={own.conclusion}> {advice}</span>}
+            {isSolved && <span className={own.count}> {words.used(used, best)}</span>}
           </p>
         )}
         {verdict === '' && <Guidance file={file} advice={advice} isHinted={isHinted} hasBegun={hasBegun} />}
-        {isSolved && <p className={own.count}>{words.used(used, best)}</p>}
         {isSolved && of.host?.closing === undefined && (
           <Next>
             {place !== undefined && <ContinueChapter place={place} />}

@@ -51,10 +51,13 @@ export function wordTallies(
   frame: Frame,
   { width, lines }: { readonly width: number; readonly lines: number },
   text: Catalogue,
+  members: readonly string[] = [],
 ): readonly WordedLine[] {
   const hasRival = leadersOf(frame).length > 1 || tallies.some(({ node }) => node !== tallies[0]?.node);
   const worded = tallies.slice(0, lines).flatMap((mark, position) => {
-    const tally = { ...mark, entry: entryName(frame, mark, text), hasRival };
+    // The nodes of a trace are named by their numbers.
+    const member = members[mark.node - 1] === `${mark.node}` ? undefined : members[mark.node - 1];
+    const tally = { ...mark, entry: entryName(frame, mark, text), hasRival, member };
     return largeTallyLines(tally, width, position === 0 ? lines : 1, text).map((rows) => ({ mark, rows }));
   });
   return worded.slice(0, lines);

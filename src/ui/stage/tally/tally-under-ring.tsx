@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { TALLY_LINE, TALLY_SCALE } from '#view/log';
 import { type Box, widthOf } from '#view/stage';
-import { useText } from '../../session-context.tsx';
+import { useSetup, useText } from '../../session-context.tsx';
 import { useStoryPicture } from '../../state/stage-scene.ts';
 import { useMarks, useStep } from '../../state/step.ts';
 import { useReportTallyLine } from '../../state/tally-line.ts';
@@ -16,6 +16,7 @@ const USUAL_WIDTH = 340;
 
 export function TallyUnderRing({ box }: { readonly box: Box }): ReactNode {
   const text = useText();
+  const { logs } = useSetup();
   const step = useStep();
   const isStory = useStoryPicture() !== undefined;
   const sender = useStepCause().cause?.message.from;
@@ -29,6 +30,6 @@ export function TallyUnderRing({ box }: { readonly box: Box }): ReactNode {
   // The slots keep their place while the sentence changes.
   const left = Math.max(MARGIN, (width - USUAL_WIDTH * scale) / 2);
   const room = { width: (width - left - MARGIN) / scale, lines: scale > 1 ? 1 : 2 };
-  const lines = wordTallies(tallies, step.frame, room, text);
+  const lines = wordTallies(tallies, step.frame, room, text, logs?.members);
   return <LargeTallies {...{ lines, width, left, scale }} frame={step.frame} height={Math.ceil(room.lines * scale * TALLY_LINE)} />;
 }

@@ -28,6 +28,7 @@ export const MARKS_EN = {
       contacts: (node: NodeId, count: number, _entry: string) =>
         `Node ${node} counts ${counted(count, 'active node')} since its last check`,
     },
+    ofMember: (member: string, count: string): string => `${member} has ${count}`,
     won: (node: NodeId, count: number) => `Node ${node} won with ${counted(count, 'vote')}`,
     counts: {
       votes: (count: number, _entry: string) => counted(count, 'vote'),

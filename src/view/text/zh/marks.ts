@@ -51,6 +51,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
       confirmations: (node, count) => `${count} 个节点确认节点 ${node} 仍是领导者`,
       contacts: (node, count) => `自上次检查以来，节点 ${node} 已知 ${count} 个节点活跃`,
     },
+    ofMember: (member, count) => `${member}：${count}`,
     won: (node, count) => `节点 ${node} 以 ${count} 票当选`,
     counts: {
       votes: (count) => `已得 ${count} 票`,
