@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { addCard, BOOKMARK_LENGTH, cardsOf, NOTE_LENGTH, outlineOf, runLesson, writeOutline } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { presetRun } from '#testkit/view/step/presets';
+import { Demonstration } from '#testkit/view/step/stories';
 import { stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { CREATE_EN } from '../text/en.ts';
@@ -53,4 +54,14 @@ test('a question removes the suggested text of its scene, and keeps what the aut
 test('a new lesson runs the chosen algorithm', () => {
   expect(read(lessonTemplate(CREATE_EN, 'paper')).scenario.cluster.algorithm).toBe('paper');
   expect(EMPTY.scenario.cluster.algorithm).toBeUndefined();
+});
+
+test('a scene after a settled write does not promise that the leader stays', () => {
+  const story = new Demonstration({}, 1);
+  story.settle();
+  story.write('1');
+  for (let presses = 0; presses < 30; presses++) story.press();
+  const forecasts = ({ number }) => stepAt(story.run, number).sentences(EN).reason?.text.includes(EN.outcome.stays);
+  const settled = story.world.frames.findLast(forecasts);
+  expect(sceneTextAt(story.run, settled.number, EN).note).not.toContain(EN.outcome.stays);
 });
