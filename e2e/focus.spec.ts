@@ -39,7 +39,7 @@ for (const [width, height] of sampleOf(SIZES, 2)) {
       await page.keyboard.press('Enter');
       const start = button(page.getByRole('region', { name: 'Overwrite an entry' }), 'Start');
       await start.press('Enter');
-      await expect(lessonArea(page).locator('p:focus')).toBeInViewport(WHOLE);
+      await expect(lessonArea(page).locator('h2:focus')).toBeInViewport(WHOLE);
       expect(await hiddenHeight(page)).toBe(0);
       await tabTo(transport(page).play);
       await tabTo(button(page, 'Back to the assignment'), 'Shift+Tab');

@@ -92,7 +92,7 @@ export const LAYOUT_EN = {
       stable: 'survives a crash of this node',
       committed: 'every future leader will have it',
       match: 'how far the leader knows that this log matches its own',
-      'in-flight': 'entries that are on their way to this node',
+      'in-flight': 'entries that the leader has sent to this node',
       next: 'the next entry that the leader will send',
     },
     progress: 'the next entry that the leader sends, and the last one known to be replicated',
