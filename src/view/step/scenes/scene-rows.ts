@@ -28,10 +28,17 @@ interface Span extends Pick<SceneRow, 'step'> {
   readonly onlyCommits: boolean;
 }
 
-/** `scenes` are consecutive. Only those that stand at or before the step `reached` get their results. */
-export function sceneRows(run: NarratedRun, scenes: readonly CommandScene[], reached: FrameNumber, text: Catalogue): readonly SceneRow[] {
+/** `scenes` are consecutive. Only those that stand at or before the step `reached` get their results. It stops after `most` rows. */
+export function sceneRows(
+  run: NarratedRun,
+  scenes: readonly CommandScene[],
+  reached: FrameNumber,
+  text: Catalogue,
+  most: number = scenes.length,
+): readonly SceneRow[] {
   const spans: Span[] = [];
   for (const scene of scenes) {
+    if (spans.length >= most) break;
     const span = spanOf(run, scene, reached);
     const previous = span.onlyCommits && spans.at(-1)?.onlyCommits ? spans.pop() : undefined;
     if (previous?.outcome === undefined || span.outcome === undefined) spans.push(span);

@@ -1,6 +1,6 @@
 /** Stores the open run among the author's lessons. */
 import type { Destination } from '#page/route.ts';
-import { FILE_LIMIT } from '#scenario';
+import { BOOKMARKS_KEPT, FILE_LIMIT } from '#scenario';
 import type { Session } from '#session';
 import { sceneRows } from '#view/step';
 import type { Catalogue } from '#view/text';
@@ -17,7 +17,8 @@ export async function keepScenes(session: Session, title: string, text: Catalogu
   if (replayStart(session) !== undefined) await runToLastScene(session);
   const { head } = session.store.getState();
   const own = ownScenesOf(session)?.all() ?? [];
-  const rows = sceneRows(narratedRun(session), own, head, text).map((row) => lessonScene(row, head, text));
+  // One row too many tells `lessonSource` to end the run early.
+  const rows = sceneRows(narratedRun(session), own, head, text, BOOKMARKS_KEPT + 1).map((row) => lessonScene(row, head, text));
   const { scenes } = scenesOf(session);
   const all = [...scenes, ...rows.filter((row) => scenes.every(({ frame }) => frame !== row.frame))].sort((a, b) => a.frame - b.frame);
   return keep(session, await lessonSource(currentRun(session), title, all));
