@@ -43,6 +43,8 @@ function isDoomed(run, request) {
 
 const commitBy = (run, request, id) => run.commitsOf(request).find(({ node, step }) => node === +id && step > run.from);
 
+const ofCommit = (passes) => ofNode((...all) => commitBy(...all) !== undefined && passes(...all));
+
 function wasOnMajority(run, request, id) {
   const { step, entry } = commitBy(run, request, id);
   const hasStored = (voter) => (entry === undefined ? voter === +id : hasCommitted(run.node(voter, step), entry));
@@ -81,9 +83,12 @@ function wasUnsaved(run, request, id) {
   });
 }
 
+const forwardOf = (run, { step }, id, to) =>
+  run.frames[step].flights.findLast(({ message }) => message.type === 'MsgProp' && message.from === +id && message.to === +to);
+
 function isForwarded(run, request, id, to, end) {
-  const { flights, nodes } = run.frames[request.step];
-  const flight = flights.findLast(({ message }) => message.type === 'MsgProp' && message.from === +id && message.to === +to);
+  const { nodes } = run.frames[request.step];
+  const flight = forwardOf(run, request, id, to);
   return (
     flight !== undefined &&
     !run.wasEverStored(request) &&
@@ -131,8 +136,12 @@ export const SCENE_CHECKS = [
     (run, count) => steadyRequests(run).filter((each) => isDiscarded(run, each)).length >= +count,
   ],
   ['scenes.reason.interrupted', 'the next command came before the outcome was certain', (run) => run.next.event.type === 'command'],
-  ['scenes.reason.committed', `${NODE} committed ${NAME} once a majority had stored it`, ofNode(wasOnMajority)],
-  ['scenes.reason.inherited', `${NODE} had ${NAME} when it won, and committed it along with an entry of its own term`, ofNode(isInherited)],
+  ['scenes.reason.committed', `${NODE} committed ${NAME} once a majority had stored it`, ofCommit(wasOnMajority)],
+  [
+    'scenes.reason.inherited',
+    `${NODE} had ${NAME} when it won, and committed it along with an entry of its own term`,
+    ofCommit(isInherited),
+  ],
   ...REASONS.map(([, pattern, passes]) => [
     'scenes.reason.refused',
     pattern.replace('(?:refused|failed):', 'the request failed because'),
@@ -174,6 +183,12 @@ export const SCENE_CHECKS = [
     'scenes.reason.snapshot',
     'a leader sends a snapshot when its log no longer has the entries that it needs to send',
     (run) => run.factsOf('SnapshotInstalled').some(({ step }) => step > run.from),
+  ],
+  ['scenes.reason.superseded', `a later leader has committed an entry that conflicts with ${NAME}`, named(isDoomed)],
+  [
+    'scenes.reason.relayed',
+    `${NODE} forwarded ${NAME} to ${NODE}`,
+    (run, id, name, to) => ofNode((_, each) => forwardOf(run, each, id, to) !== undefined)(run, id, name),
   ],
   ['scenes.reason.elected', `a majority voted for ${NODE} in term ${NUMBER}`, hasVotes],
   [

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useRoute } from '#page/route.ts';
 import type { SessionState } from '#session';
-import type { FrameNumber } from '#sim';
+import type { FrameNumber, Moment } from '#sim';
 import { momentHeadline } from '#view/step';
 import { markOf, type TimelineMark } from '#view/timeline';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
@@ -26,7 +26,7 @@ export function useAllMarks(): readonly AnyMark[] {
   // In the lesson editor, the bookmarks are the draft's scenes.
   const areScenes = useRoute().screen === 'create';
   return useMemo(() => {
-    const happened = moments.flatMap((moment) => {
+    const happened = moments.flatMap(separately).flatMap((moment) => {
       const mark = markOf(moment, session.frame(moment.frame), text);
       return mark === undefined
         ? []
@@ -47,6 +47,11 @@ export function useAllMarks(): readonly AnyMark[] {
     }));
     return [...happened, ...own, ...stopped];
   }, [moments, preparedUntil, bookmarks, areScenes, stops, text, timeline, session]);
+}
+
+/** One moment of the network can hold unrelated commands, such as a drop and a change of mode. Each gets a mark at its own step. */
+function separately(moment: Moment): readonly Moment[] {
+  return moment.type === 'network' ? moment.parts.map((part) => ({ ...moment, frame: part.frame, parts: [part] })) : [moment];
 }
 
 function hitsOf({ breakpoints }: SessionState): number {

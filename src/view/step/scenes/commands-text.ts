@@ -1,6 +1,5 @@
 /** Names the commands of a scene in one line, such as "Cut off nodes 3 and 4, write x=8 at node 3". */
 
-import type { NodeId } from '#raft';
 import type { Command, Frame } from '#sim';
 import { commandName, onOneLine } from '../../log/cell-text.ts';
 import { sidesOf } from '../../network/partition.ts';
@@ -9,25 +8,32 @@ import { commandLabel } from '../command-label.ts';
 import type { NarratedRun } from '../run.ts';
 import type { GivenCommand } from './command-scenes.ts';
 
-/** Consecutive writes at one node share a label. The commands after the first `most` labels are counted. */
-export function commandsText(run: NarratedRun, commands: readonly GivenCommand[], text: Catalogue, most: number = 4): string {
-  const groups: [GivenCommand, ...GivenCommand[]][] = [];
+type Group = [GivenCommand, ...GivenCommand[]];
+
+/** Consecutive crashes, restarts or writes at one node share a label. The commands after the first `most` labels are counted. */
+export function commandsText(run: NarratedRun, commands: readonly GivenCommand[], text: Catalogue, most: number = 6): string {
+  const groups: Group[] = [];
   for (const given of commands) {
     const group = groups.at(-1);
-    const node = writeOf(given, text)?.node;
-    if (group !== undefined && node !== undefined && writeOf(group[0], text)?.node === node) group.push(given);
+    if (group !== undefined && groupKey(group[0]) === groupKey(given)) group.push(given);
     else groups.push([given]);
   }
-  const labels = groups.slice(0, most).map((group) => {
-    const writes = group.flatMap((given) => writeOf(given, text) ?? []);
-    const names = writes.map(({ name }) => name);
-    return writes[0] === undefined ? labelOf(run, group[0], text) : text.scenes.command.write(names, writes[0].node);
-  });
+  const labels = groups.slice(0, most).map((group) => groupLabel(group, text) ?? labelOf(run, group[0], text));
   return text.scenes.command.list(labels, groups.slice(most).flat().length);
 }
 
-function writeOf({ command }: GivenCommand, text: Catalogue): { readonly node: NodeId; readonly name: string } | undefined {
-  return command.type === 'request' && command.op.type === 'put' ? { node: command.node, name: commandName(text, command.op) } : undefined;
+function groupKey({ command, frame }: GivenCommand): string {
+  if (command.type === 'request' && command.op.type === 'put') return `write ${command.node}`;
+  return command.type === 'crash' || command.type === 'restart' ? command.type : `${frame}`;
+}
+
+function groupLabel(group: Group, text: Catalogue): string | undefined {
+  const [{ command: first }] = group;
+  const nodes = group.flatMap(({ command }) => ('node' in command ? command.node : [])).sort((a, b) => a - b);
+  if (first.type === 'crash' || first.type === 'restart') return text.scenes.command[first.type](nodes);
+  if (first.type !== 'request' || first.op.type !== 'put') return undefined;
+  const names = group.flatMap(({ command }) => (command.type === 'request' ? commandName(text, command.op) : []));
+  return text.scenes.command.write(names, first.node);
 }
 
 function labelOf(run: NarratedRun, { command, frame }: GivenCommand, text: Catalogue): string {
@@ -41,6 +47,8 @@ function ownLabel(command: Command, { nodes, links }: Frame, { scenes: { command
       return command.op.type === 'get' ? words.read(onOneLine(command.op.key), command.node) : undefined;
     case 'heal-all':
       return words.heal;
+    case 'drop-all':
+      return words.dropAll;
     case 'add-machine':
       return words.addMachine;
     case 'snapshot':

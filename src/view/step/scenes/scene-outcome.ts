@@ -12,13 +12,21 @@ import { type CommandScene, commandScenesOf } from './command-scenes.ts';
 export function toldOutcomeAt(run: NarratedRun, step: FrameNumber, isDetailed: boolean = false): Outcome | undefined {
   const scenes = hasOutcomes(run.setup()) ? commandScenesOf(run) : undefined;
   const scene = scenes?.at(step);
-  if (scenes === undefined || scene === undefined) return outcomeAt(run, step);
+  if (scenes === undefined || scenes.all().length === 0) return outcomeAt(run, step);
+  if (scene === undefined) return beforeCommands(outcomeAt(run, step));
   if (run.scenes?.some(({ frame, name }) => frame === step && name !== '')) return undefined;
   if (isFinalOutcome(run, run.frame(step)) || (step === scene.end && scenes.stepOf(scene) === step)) return sceneOutcome(run, scene, step);
   const stop = run.keyEvents().stopBefore(step + 1);
   const isRoutine = !isDetailed && run.keyEvents().at(step) === undefined && run.keyEvents().isIdleRound(stop);
   if (isRoutine && stop >= scene.start && isFinalOutcome(run, run.frame(stop))) return sceneOutcome(run, scene, stop);
   return outcomeAt(run, step);
+}
+
+/** Commands will follow without the user's help, so the outcome neither offers a remedy nor promises that the leader stays. */
+function beforeCommands(outcome: Outcome | undefined): Outcome | undefined {
+  if (outcome?.state === undefined) return outcome;
+  const { state } = outcome;
+  return { ...outcome, state: state.type === 'healthy' ? { ...state, stays: false } : { ...state, remedy: undefined } };
 }
 
 /** The latest outcome of each scene. Its identity lets the steps of one idle round share their findings. */

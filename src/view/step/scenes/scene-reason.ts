@@ -1,6 +1,6 @@
 /** The reason for a scene's result. It says only what the frames prove, and is undefined where they prove nothing. */
 import type { NodeId } from '#raft';
-import { decides, entryAt, type Frame, followsRaft, halvesOf, hasMajority, nodeIn, nodeOf } from '#sim';
+import { decides, entryAt, type Flight, type Frame, followsRaft, halvesOf, hasMajority, nodeIn, nodeOf } from '#sim';
 import { isRunning } from '../../network/channels.ts';
 import { configurationOf } from '../../network/reach.ts';
 import type { Leadership, RequestFate } from '../../summary/facts.ts';
@@ -45,7 +45,7 @@ function requestReason(scope: SceneScope, { status, latest: fate }: RequestGroup
   if (status === 'done' || status === 'unconfirmed') return sentences({ text }, commitReason(scope, fate), client);
   if (status === 'stale' || status === 'mismatch') return undefined;
   if (scope.scene?.isInterrupted) return sentences({ text }, placeOf(scope, fate), text.scenes.reason.interrupted);
-  return sentences({ text }, obstacleOf(scope, fate), fate.abandoned && client);
+  return sentences({ text }, obstacleOf(scope, fate, status === 'doomed'), fate.abandoned && client);
 }
 
 function commitReason(scope: SceneScope, fate: RequestFate): string | undefined {
@@ -53,7 +53,20 @@ function commitReason(scope: SceneScope, fate: RequestFate): string | undefined 
   const { committed, entry } = fate;
   if (committed === undefined || entry === undefined || !isSound(scope)) return undefined;
   const isInherited = entry.term < (nodeOf(run.frame(committed.frame).nodes, committed.node)?.term ?? 0);
-  return text.scenes.reason[isInherited ? 'inherited' : 'committed'](committed.node, requestName(fate, text));
+  const words = text.scenes.reason;
+  const name = requestName(fate, text);
+  if (isInherited) return words.inherited(committed.node, name);
+  const wasRelayed = forwardOf(run, fate)?.message.to === committed.node;
+  return sentences(
+    { text },
+    wasRelayed ? words.relayed(fate.node, name, committed.node) : undefined,
+    words.committed(committed.node, name),
+  );
+}
+
+/** Returns the message in which a follower passed the request on, as it was when it was sent. */
+function forwardOf(run: NarratedRun, { frame }: RequestFate): Flight | undefined {
+  return run.frame(frame).flights.find(({ sentIn, message }) => sentIn === frame && message.type === 'MsgProp');
 }
 
 function discardReason(scope: SceneScope, fate: RequestFate): string | undefined {
@@ -76,13 +89,14 @@ function discardReason(scope: SceneScope, fate: RequestFate): string | undefined
 }
 
 /** Says what keeps a request from finishing, or else how far it has got. */
-function obstacleOf(scope: SceneScope, fate: RequestFate): string | undefined {
+function obstacleOf(scope: SceneScope, fate: RequestFate, isDoomed: boolean): string | undefined {
   const { state, frame } = scope;
   const { kind, appended, entry, holders } = fate;
   const asked = nodeOf(frame.nodes, appended?.node ?? fate.node);
   const lacksCopies = asked !== undefined && asked.term === entry?.term && !hasMajority(asked.conf, (id) => holders.includes(id));
   const cutOff = kind.type === 'read' || lacksCopies ? cutOffReason(scope, asked?.id ?? 0) : undefined;
   if (cutOff !== undefined) return cutOff;
+  if (isDoomed) return scope.text.scenes.reason.superseded(requestName(fate, scope.text));
   const isBlocked = state !== undefined && state.type !== 'healthy' && blocks(state, fate, frame);
   return sentences(
     scope,
@@ -97,11 +111,10 @@ function placeOf({ run, text }: SceneScope, fate: RequestFate): string | undefin
   const words = text.scenes.reason;
   const name = requestName(fate, text);
   if (holders.length > 0) return words.holders(holders, name);
-  const { flights, nodes } = run.frame(fate.frame);
-  const forwarded = flights.find(({ sentIn, message }) => sentIn === fate.frame && message.type === 'MsgProp');
+  const forwarded = forwardOf(run, fate);
   if (forwarded === undefined || fate.entry !== undefined) return words.inNoLog(node, name);
   const { to } = forwarded.message;
-  const wasDown = nodeOf(nodes, to)?.health === 'down';
+  const wasDown = nodeOf(run.frame(fate.frame).nodes, to)?.health === 'down';
   return wasDown || forwarded.status === 'lost' ? words.forwarded(node, name, to, wasDown) : words.inNoLog(node, name);
 }
 

@@ -9,7 +9,7 @@ import { findingsOf, sceneSubject } from './findings.ts';
 import { sceneOutcome } from './scene-outcome.ts';
 import { type SceneText, sceneText } from './scene-text.ts';
 
-const MOST_COMMANDS = 8;
+const MOST_COMMANDS = 12;
 
 export interface SceneRow {
   readonly first: CommandScene;

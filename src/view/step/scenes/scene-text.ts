@@ -92,7 +92,7 @@ function clausesOf(scope: SceneScope): readonly [main: readonly string[], furthe
   ].filter((clause) => clause !== undefined);
   const [first, second] = news;
   if (second !== undefined) return [news.slice(0, 2), news.slice(2)];
-  if (first !== undefined && first !== leader) return [[first], returnClauses(summary, text)];
+  if (first !== undefined && scope.winner === undefined) return [[first], returnClauses(summary, text)];
   const routine = returnClauses(summary, text)[0] ?? (acknowledged > 0 ? words.steadyAcknowledged(acknowledged) : undefined);
   return [[first, routine].filter((clause) => clause !== undefined), []];
 }

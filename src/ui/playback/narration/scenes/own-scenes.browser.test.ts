@@ -181,6 +181,24 @@ test('writes share a row, and Undo, a branch, a reload and the link all keep the
     expect([again.state().title, again.lines()]).toEqual([title, live]);
 });
 
+test('a stall keeps its scene when the repair follows at once', async () => {
+  const { session, rows } = await open('#calm-election?step=58');
+  await session.act(...[1, 2, 4].map((node) => ({ type: 'crash', node })), write(7));
+  await runToLastScene(session);
+  await session.act({ type: 'restart', node: 2 });
+  await runToLastScene(session);
+  expect(rows().map(({ commands, result }) => [commands, result.headline])).toEqual([
+    ['Crash nodes 1, 2 and 4, write x=7 at node 3', 'x=7 is not committed.'],
+    ['Restart node 2', 'x=7 is committed.'],
+  ]);
+});
+
+test('before the first command, no outcome promises that the leader stays', async () => {
+  const { session, state } = await open(AT_START);
+  const { headline, reason } = describeStep(session, session.keyEvents().stopBefore(state().cursor), false).sentences(EN);
+  expect([headline.text, reason]).toEqual(['Node 3 leads, and nothing is left to commit.', undefined]);
+});
+
 test('where a cluster has no outcomes, the scenes name only the commands', async () => {
   const { session, lines, state } = await open('#etcd-put');
   setScenes(session, { ownAfter: state().cursor });

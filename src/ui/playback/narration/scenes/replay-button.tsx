@@ -19,13 +19,15 @@ export function useOffersReplay(): boolean {
   });
 }
 
+/** Before the first command, nothing has been played yet, so the button says Start. */
 export function ReplayButton(): ReactNode {
   const session = useSession();
-  const { scenes } = useText();
+  const { scenes, views } = useText();
+  const isBeforeCommands = useSessionState(({ cursor }) => ownScenesOf(session)?.at(cursor) === undefined);
   return (
     <Button kind="strong" title={scenes.replayHint} data-moves-run="play" onClick={() => replay(session)}>
-      <Icon name="redo" size={16} />
-      {scenes.replay}
+      <Icon name={isBeforeCommands ? 'play' : 'redo'} size={16} />
+      {isBeforeCommands ? views.start : scenes.replay}
     </Button>
   );
 }

@@ -15,10 +15,13 @@ export const SCENES_EN = {
     write: (writes: readonly string[], node: NodeId): string =>
       `Write ${writes.length > 3 ? `${writes.length} values` : list(writes)} at node ${node}`,
     read: (key: string, node: NodeId): string => `Read ${key} at node ${node}`,
+    crash: (ids: readonly NodeId[]): string => `Crash ${some(ids)}`,
+    restart: (ids: readonly NodeId[]): string => `Restart ${some(ids)}`,
     cutOff: (ids: readonly NodeId[]): string => `Cut off ${some(ids)}`,
     transfer: (node: NodeId): string => `Transfer the leadership to node ${node}`,
     run: (line: string): string => `Run ${line}`,
     snapshot: (node: NodeId): string => `Take a snapshot at node ${node}`,
+    dropAll: 'Drop all messages in flight',
     heal: 'Heal the network',
     addMachine: 'Start a new node',
     startWrites: 'Start steady writes',
@@ -45,6 +48,8 @@ export const SCENES_EN = {
     replaced: (name: string, other: string): string => `A later leader replaced ${name} with ${other}.`,
     unsaved: (node: NodeId, name: string): string => `${ref.Node(node)} crashed before ${name} was on its disk.`,
     safe: (name: string): string => `That is safe, because ${name} was never committed.`,
+    superseded: (name: string): string => `A later leader has committed an entry that conflicts with ${name}.`,
+    relayed: (node: NodeId, name: string, to: NodeId): string => `${ref.Node(node)} forwarded ${name} to ${ref.node(to)}.`,
     holders: (ids: readonly NodeId[], name: string): string =>
       `${capitalized(ids)} ${verb(ids, 'has', 'have')} ${name} in ${verb(ids, 'its log', 'their logs')}.`,
     inNoLog: (node: NodeId, name: string): string => `${ref.Node(node)} was asked for ${name}, but no log has it.`,
