@@ -1,7 +1,7 @@
 /** Divides a run into scenes, each of which is one or more of the user's commands together with what followed. */
 import { type Command, type CommandType, type EventKind, type FrameNumber, type KeyEvents, lastAtMost, paceOf } from '#sim';
 import { hasOutcomes } from '../outcome/outcome.ts';
-import { isFinalOutcome, outcomeAt } from '../outcome/outcome-at.ts';
+import { isFinalOutcome } from '../outcome/outcome-at.ts';
 import { TIMEOUTS_WITHOUT_OUTCOME } from '../outcome/search.ts';
 import type { NarratedRun, OwnCommands } from '../run.ts';
 
@@ -101,7 +101,7 @@ export class CommandScenes {
     if (!this.#isSubject(given)) return;
     const { frame } = given;
     const current = this.#scenes.at(-1);
-    if (current !== undefined && !current.hasResult && !this.#isAfterPause(current, frame) && !this.#hasStalled(current, frame)) {
+    if (current !== undefined && !current.hasResult && !this.#isAfterPause(current, frame) && !this.#wasTold(current, frame)) {
       current.commands.push(given);
       current.candidate = frame;
       return;
@@ -130,12 +130,10 @@ export class CommandScenes {
     return this.#timeSinceCommand(scene, step) > (hasOutcomes(setup) ? longestTimeout : FLIGHTS_WITHOUT_OUTCOME * paceOf(setup).flight);
   }
 
-  /** True if a timed run has settled in trouble before this step. The repair must not hide that, however soon it follows. */
-  #hasStalled(scene: CommandScene, step: FrameNumber): boolean {
+  /** True if the scene's outcome came before this step. A manual run settles after almost every command, so that does not count. */
+  #wasTold(scene: CommandScene, step: FrameNumber): boolean {
     const settled = this.settledAt(scene) ?? step;
-    if (settled === step || this.#run.frame(settled).manual !== undefined) return false;
-    const type = outcomeAt(this.#run, settled)?.state?.type;
-    return type !== 'healthy' && type !== 'behind';
+    return settled < step && this.#run.frame(settled).manual === undefined;
   }
 
   #hasSettled(scene: CommandScene, step: FrameNumber): boolean {

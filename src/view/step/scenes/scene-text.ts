@@ -80,7 +80,7 @@ function stateHeadline({ state, summary, frame, text }: SceneScope): string {
 
 /** Returns the clauses of the headline, and those for which it has no room. */
 function clausesOf(scope: SceneScope): readonly [main: readonly string[], further: readonly string[]] {
-  const { summary, groups, deposed, survivor, from, text } = scope;
+  const { summary, groups, winner, deposed, survivor, from, text } = scope;
   const words = text.scenes.clause;
   const leader = newLeaderClause(scope, from) ?? (deposed && words.steppedDown(deposed.node));
   const { acknowledged = 0, discarded = [] } = summary.steady ?? {};
@@ -92,8 +92,10 @@ function clausesOf(scope: SceneScope): readonly [main: readonly string[], furthe
   ].filter((clause) => clause !== undefined);
   const [first, second] = news;
   if (second !== undefined) return [news.slice(0, 2), news.slice(2)];
-  if (first !== undefined && scope.winner === undefined) return [[first], returnClauses(summary, text)];
-  const routine = returnClauses(summary, text)[0] ?? (acknowledged > 0 ? words.steadyAcknowledged(acknowledged) : undefined);
+  // It goes without saying that the new leader has caught up.
+  const returned = returnClauses({ ...summary, returns: summary.returns.filter(({ node }) => node !== winner?.node) }, text);
+  if (first !== undefined && winner === undefined) return [[first], returned];
+  const routine = returned[0] ?? (acknowledged > 0 ? words.steadyAcknowledged(acknowledged) : undefined);
   return [[first, routine].filter((clause) => clause !== undefined), []];
 }
 

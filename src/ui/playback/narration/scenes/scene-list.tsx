@@ -76,6 +76,7 @@ function OwnScenes({ offset, current }: { readonly offset: number; readonly curr
             first={offset + first.position + 1}
             last={offset + last.position + 1}
             current={current}
+            content={commands + result?.headline}
             onChoose={() => (step === undefined ? runToLastScene(session) : runToScene(session, step))}
           >
             <span>{commands}</span> {result && <strong>{text.screen.sentences([result.headline, result.furtherNews ?? []].flat())}</strong>}
@@ -92,16 +93,19 @@ interface RowProps {
   readonly first: number;
   readonly last?: number;
   readonly current: number;
+  /** The current row is scrolled into sight again when this changes. */
+  readonly content?: string;
   readonly onChoose: () => Promise<void>;
   readonly children: ReactNode;
 }
 
-function Row({ first, last = first, current, onChoose, children }: RowProps): ReactNode {
+function Row({ first, last = first, current, content, onChoose, children }: RowProps): ReactNode {
   const item = useRef<HTMLLIElement>(null);
   const isCurrent = first <= current && current <= last;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the row grows with its content.
   useEffect(() => {
     if (isCurrent) item.current?.scrollIntoView({ block: 'nearest' });
-  }, [isCurrent]);
+  }, [isCurrent, content]);
   return (
     <li ref={item}>
       <button type="button" className={styles.row} aria-current={isCurrent && 'step'} data-moves-run="" onClick={() => void onChoose()}>
