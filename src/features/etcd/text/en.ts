@@ -123,6 +123,7 @@ export const REAL_LOG_EN = {
   chooseFolder: 'Choose a folder',
   close: 'Close the log',
   proposedBy: (member: string) => `Proposed by ${member}`,
+  noRoles: 'One member’s log does not record who was the leader or what the other members stored.',
   voted: (member: string, to: string, term: number) =>
     member === to ? `In term ${term} ${member} voted for itself.` : `In term ${term} ${member} voted for ${to}.`,
   copyLink: 'Copy link',

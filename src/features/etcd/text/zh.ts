@@ -111,6 +111,7 @@ export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   chooseFolder: '选择文件夹',
   close: '关闭日志',
   proposedBy: (member) => `由 ${member} 提议`,
+  noRoles: '单个成员的日志不记录谁是领导者，也不记录其他成员存储了什么。',
   voted: (member, to, term) => (member === to ? `任期 ${term} 中 ${member} 投票给自己。` : `任期 ${term} 中 ${member} 投票给 ${to}。`),
   copyLink: '复制链接',
   copied: '链接包含整份日志。',

@@ -101,7 +101,7 @@ function Screen({ session, files, log, from, choose }: ScreenProps): ReactNode {
             isKnown={log.base !== undefined && step.index > log.base}
             isCommitted={step.index <= Math.max(log.commit, log.base ?? 0)}
           />
-          <p className={styles.hint}>{votedOf(words, log, place)}</p>
+          <p className={styles.hint}>{[votedOf(words, log, place), words.noRoles].filter(Boolean).join(' ')}</p>
           <Announcer text={told} step={place} />
         </>
       }
