@@ -24,7 +24,7 @@ test.each([1, 2])('with %i lines, a second item neither moves nor covers the fir
 });
 
 test('long words take both lines before they are cut', () => {
-  const long = words('trigger', 'transfer to 3 aborted');
+  const long = words('news', 'transfer to 3 aborted');
   expect(placeNote(linesOf(90, 2), [long], SIZES)[0].lines).toEqual(['transfer to 3', 'aborted']);
   expect(placeNote(linesOf(90, 1), [long], SIZES)[0].lines).toEqual([expect.stringMatching(/^transfer.*…$/)]);
 });

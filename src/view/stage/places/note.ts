@@ -29,6 +29,9 @@ export type PlacedNoteItem = Area & Form;
 
 type SizedForm = Form & { readonly width: number };
 
+/** News that is cut to fewer letters, such as "was lea…", cannot be understood. */
+const LEAST_NEWS_LETTERS = 12;
+
 export function isAmber(tone: NoteTone): boolean {
   return tone === 'message' || tone === 'trigger';
 }
@@ -71,7 +74,7 @@ function firstFitting(slots: readonly Slot[], forms: readonly SizedForm[]): Plac
   return undefined;
 }
 
-/** Words that fit no line take both lines. Failing that, only a cause or a fault is cut, because its colour still identifies it. */
+/** Words that fit no line take both lines, or are cut. A mere fact is left out instead. */
 function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: LabelSizes): PlacedNoteItem | undefined {
   if (first === undefined || item.type !== 'words') return undefined;
   const { tone } = item;
@@ -80,8 +83,9 @@ function squeezed([first, second]: readonly Slot[], item: NoteItem, sizes: Label
   const both = second && joined(first, second);
   const lines = both && wrapText(words, roomIn(both), sizes.font);
   if (both !== undefined && lines?.length === 2) return placeIn(both, wordsForm(tone, lines, sizes));
-  if (tone === 'fact' || tone === 'news' || roomIn(first) < 3 * sizes.font) return undefined;
+  if (tone === 'fact' || roomIn(first) < 3 * sizes.font) return undefined;
   const cut = fitText(words, roomIn(first), sizes.font);
+  if (tone === 'news' && cut.length < LEAST_NEWS_LETTERS) return undefined;
   return placeIn(first, wordsForm(tone, [cut], sizes));
 }
 
