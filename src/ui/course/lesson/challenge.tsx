@@ -61,7 +61,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
   const isAtStart = useSessionState(({ cursor }) => cursor === run.start);
   const hasBegun = used > 0 || !isAtStart;
   // The opening step's event has no sentence, so it gets no marks either.
-  useShowScene({ focus: hasBegun ? undefined : { kind: 'step', cursor: run.start, markedStep: 0, node: 0, isAboutState: true } });
+  useShowScene({ focus: hasBegun ? undefined : { kind: 'step', cursor: run.start ?? 0, markedStep: 0, node: 0, isAboutState: true } });
   const translated = (english = ''): string => saidIn(english, file, language);
   const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
   const place = placeInChapter(of);

@@ -1,4 +1,4 @@
-/** What the inspector can do to a node: a button for the node's menu, and the faults that need a form. */
+/** The inspector's commands for a node: a button for the node's menu, and the faults that need a form. */
 
 import { type ReactNode, useState } from 'react';
 import type { NodeId } from '#raft';

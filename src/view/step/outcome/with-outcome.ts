@@ -27,11 +27,12 @@ export function withOutcome(
     ? lineOf({ key: 'event', label: label.cause, text: own.reason?.text ?? eventText, step, rank: 'subject' })
     : lineOf({ key: 'event', label: label.event, text: eventText, step, rank: 'event' });
   const hasEvent = isKey && described.lines.length > 0;
+  const repeatsHeadline = described.scene !== undefined && eventText === described.headline.text;
   return {
     ...own,
     headline: described.headline,
     reason: isViolation ? own.reason : described.now,
-    event: isKey && !isViolation ? sentenceOf(text.outcome.lastEvent(eventText)) : undefined,
+    event: isKey && !isViolation && !repeatsHeadline ? sentenceOf(text.outcome.lastEvent(eventText)) : undefined,
     outcome: hasEvent ? { ...described, lines: [...described.lines, event] } : described,
   };
 }

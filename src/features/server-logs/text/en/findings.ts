@@ -52,7 +52,7 @@ const whyItEnded = ({ reason, wouldTell }: Told) =>
   wouldTell !== ''
     ? 'Look for out-of-memory kills and restarts of the host.'
     : reason === undefined
-      ? 'Its log gives no reason. Look for out-of-memory kills and restarts of the host.'
+      ? 'The process logged no reason before it ended. Look for out-of-memory kills and restarts of the host.'
       : reason === ''
         ? 'The last line of its log gives the reason.'
         : `Its log ends with: ${reason}`;
