@@ -131,7 +131,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await goOn(/^Restart node/, DESK);
   await told(/Now cut the leader off/);
   await goOn('Isolate the leader', PHONE);
-  await told(/is a stale leader/);
+  await told(/still acts as the leader of term \d, but can get acknowledgements from only 1 of 5/);
   await goOn(/^Heal/, PHONE);
   await told(/The network heals/);
   await told(/Now write a value/);

@@ -61,7 +61,11 @@ test('Option types its character in a text field, and keys of an input method ru
   expect(await keyDown(field, { key: 'Enter', isComposing: true }), 'Chromium').toBe(true);
   expect(await keyDown(field, { key: 'Enter', keyCode: 229 }), 'Safari').toBe(true);
   expect(await keyDown(field, { key: 'ArrowDown', isComposing: true })).toBe(true);
-  await expect(palette).toBeVisible();
+  await expect(palette.getByRole('option').first()).toBeVisible();
+  await expect(field).toHaveValue('');
+  // The first real Enter chooses an example query, and the second its first result.
+  await keyDown(field, { key: 'Enter' });
+  await expect(field).toHaveValue('quorum');
   await keyDown(field, { key: 'Enter' });
   await expect(palette).toBeHidden();
 });
