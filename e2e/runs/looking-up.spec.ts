@@ -90,7 +90,7 @@ test('Laboratory does not show a graded run', async ({ page }) => {
   await page.getByRole('region', { name: 'Overwrite an entry' }).getByRole('button', { name: 'Start' }).click();
   await page.getByRole('button', { name: 'Back to the assignment' }).click();
   await header(page).laboratory.click();
-  await expect(scenarioNamed(page, 'Leader election (changed)')).toBeVisible();
+  await expect(scenarioNamed(page, 'Leader election')).toBeVisible();
 });
 
 test('the search opens from the field of Scenarios', async ({ page }) => {
