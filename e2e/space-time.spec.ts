@@ -98,7 +98,7 @@ for (const screen of ['the laboratory', 'Present']) {
     await expect(page.getByRole('button', { name: /^Node \d, crashed/ })).toBeVisible();
     if (screen === 'Present') await page.keyboard.press('p');
     await page.keyboard.press('u');
-    for (const name of ['All scenes', 'Diagram']) await cluster.button(name).click();
+    for (const name of [screen === 'Present' ? 'Summary' : 'All scenes', 'Diagram']) await cluster.button(name).click();
     await expect(cluster.part(/: crashed$/)).toBeInViewport();
     await expect(cluster.part(/: leader, term 2/)).toBeInViewport();
   });
