@@ -128,7 +128,7 @@ test('words are large, the logs are there, and the controls cover nothing', { ta
   const words = transport(page).narration.getByRole('paragraph');
   const sizeOf = (at: number) => words.nth(at).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
   expect(await sizeOf(0)).toBeCloseTo(38.1, 1);
-  expect(await sizeOf(2)).toBeCloseTo(23, 1);
+  expect(await sizeOf(1)).toBeCloseTo(23, 1);
   await expect(region.getByRole('grid', { name: 'Logs of all nodes by index' })).toBeVisible();
   const sizes = await region.getByRole('button', { name: /^Node / }).evaluateAll((nodes) =>
     nodes.flatMap((node) =>
