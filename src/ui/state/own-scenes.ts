@@ -31,6 +31,7 @@ export function replayStart(session: Session): FrameNumber | undefined {
 
 export function useOwnSceneCount(): number {
   const session = useSession();
+  // The count also changes when the scenario's scenes arrive.
   useScene(0);
   return useSessionState(() => ownScenesOf(session)?.all().length ?? 0);
 }

@@ -53,16 +53,15 @@ interface ScenePosition {
   readonly scene: Bookmark | undefined;
   /** From 1; 0 before the first scene. */
   readonly place: number;
-  readonly of: number;
   readonly next: Bookmark | undefined;
 }
 
 /** Returns the scene that a frame belongs to, and the one after it. */
 export function useScene(frame: FrameNumber): ScenePosition {
   const { scenes, tells } = store.useValue();
-  if (frame > tells) return { scene: undefined, place: 0, of: 0, next: undefined };
+  if (frame > tells) return { scene: undefined, place: 0, next: undefined };
   const place = scenes.findLastIndex((scene) => scene.frame <= frame) + 1;
-  return { scene: scenes[place - 1], place, of: scenes.length, next: scenes[place] };
+  return { scene: scenes[place - 1], place, next: scenes[place] };
 }
 
 /** `pending` resolves when the scenes of the open preset are known. */

@@ -27,7 +27,7 @@ export { lostText } from './replication/lost-entries.ts';
 export { lostWriteIn } from './replication/lost-write.ts';
 export { ruleAtWork } from './rule-at-work.ts';
 export { historyAt, type NarratedRun, pointsAt, pointsAtOtherEntries, type Scene } from './run.ts';
-export { type CommandScene, type CommandScenes, commandScenesOf, lastCommandOf } from './scenes/command-scenes.ts';
+export { type CommandScene, type CommandScenes, commandScenesOf } from './scenes/command-scenes.ts';
 export { commandsText } from './scenes/commands-text.ts';
 export { type SceneRow, sceneRows } from './scenes/scene-rows.ts';
 export { linesOf, type Step, type StepSentences, stepAt, stopsOf } from './step.ts';

@@ -147,7 +147,7 @@ export class CommandScenes {
   }
 }
 
-export function lastCommandOf({ commands, start }: CommandScene): FrameNumber {
+function lastCommandOf({ commands, start }: CommandScene): FrameNumber {
   return commands.at(-1)?.frame ?? start;
 }
 
