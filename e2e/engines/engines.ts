@@ -64,7 +64,9 @@ export interface Engine {
 function stockFirefox(): Engine | undefined {
   const executablePath = findFirefox();
   if (executablePath === undefined) return undefined;
-  return { name: 'Firefox', open: async () => openPlaywright(await firefox.launch({ channel: 'moz-firefox', executablePath })) };
+  // The driver's scripts count as a gesture, so Present can enter full screen. By default, that would shrink the page to 1366x768.
+  const env = { ...process.env, MOZ_HEADLESS_WIDTH: '1920', MOZ_HEADLESS_HEIGHT: '1080' };
+  return { name: 'Firefox', open: async () => openPlaywright(await firefox.launch({ channel: 'moz-firefox', executablePath, env })) };
 }
 
 function webKit(): Engine | undefined {

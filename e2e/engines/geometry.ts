@@ -34,24 +34,33 @@ async function loadedImage(screen: Screen, selector: string): Promise<string> {
   return data;
 }
 
+const pageSize = (screen: Screen) => screen.evaluate(() => [innerWidth, innerHeight]);
+
 async function pictures(screen: Screen) {
   const journey = new Journey(screen);
   await journey.open(RUN, '');
   await expect.poll(() => screen.evaluate(ringFaults), LOOKS).toEqual({ links: 10, faults: [] });
+  const size = await pageSize(screen);
   await screen.evaluate(keepBlobs);
   await journey.click('button', /^Export$/);
   const exported = await loadedImage(screen, 'dialog img');
   await journey.open(SLIDE, '');
   const diagram = await loadedImage(screen, '[data-slide] figure img');
   const fit = await screen.evaluate(() => Number(document.querySelector<HTMLElement>('[data-slide]').style.getPropertyValue('--fit')));
-  return { exported, diagram, fit };
+  expect(await pageSize(screen), 'both pictures are taken at the same size').toEqual(size);
+  return { size, exported, diagram, fit };
 }
+
+const references = new Map();
 
 /** Returns Chromium's pictures for a page of this size. */
 async function reference([width, height]: number[]) {
+  const key = `${width}x${height}`;
+  if (references.has(key)) return references.get(key);
   const screen = await CHROMIUM.open();
   await screen.resize(width, height);
-  return pictures(screen).finally(() => screen.close());
+  references.set(key, await pictures(screen).finally(() => screen.close()));
+  return references.get(key);
 }
 
 export function testGeometry({ engine, width, height, isZoomed }: (typeof WINDOWS)[number]): void {
@@ -83,15 +92,12 @@ export function testGeometry({ engine, width, height, isZoomed }: (typeof WINDOW
     if (engine === CHROMIUM) return;
 
     test('an export and a slide look as they do in Chromium', async ({ page }) => {
-      // Each picture is a single snapshot, which a busy machine can take before the layout is complete. A wrong drawing differs every time.
-      await expect(async () => {
-        const drawn = await pictures(screen);
-        const expected = await reference(await screen.evaluate(() => [innerWidth, innerHeight]));
-        for (const name of ['exported', 'diagram']) {
-          expect(await page.evaluate(displacedShare, [expected[name], drawn[name]]), name).toBeLessThan(TOLERANCE);
-        }
-        expect(drawn.fit / expected.fit, 'the size of the slide’s text').toBeGreaterThan(0.85);
-      }).toPass({ timeout: 200_000 });
+      const drawn = await pictures(screen);
+      const expected = await reference(drawn.size);
+      for (const name of ['exported', 'diagram']) {
+        expect.soft(await page.evaluate(displacedShare, [expected[name], drawn[name]]), name).toBeLessThan(TOLERANCE);
+      }
+      expect(drawn.fit / expected.fit, 'the size of the slide’s text').toBeGreaterThan(0.85);
     });
   });
 }
