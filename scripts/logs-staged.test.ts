@@ -199,7 +199,7 @@ test('a leader is elected after the transfer that caused it, although Raft’s l
 
 test('the command prints the unexplained lines as text and as JSON', async () => {
   const folder = join(STAGED_FOLDER, 'restored');
-  expect((await logs(folder)).out).toMatch(/No finding explains \d+ warnings?.*\n +\w+, m\d, \d+×, [\d:.– ]+: \w/);
+  expect((await logs(folder)).out).toMatch(/\d+ warnings? .*remains? unexplained\..*\n +\w+, m\d, \d+×, [\d:.– ]+: \w/);
   expect(JSON.parse((await logs('--json', folder)).out).unexplained[0]).toMatchObject({
     member: expect.stringMatching(/^m\d$/),
     evidence: {},

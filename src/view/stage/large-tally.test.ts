@@ -100,3 +100,8 @@ test('the tally of the step’s node comes first, and otherwise that of the late
   expect(rankTallies(tallies, [], nodes).map(({ node }) => node)).toEqual([3, 1, 2]);
   expect(rankTallies(tallies, [5, 2], nodes).map(({ node }) => node)).toEqual([2, 3, 1]);
 });
+
+test('a member of a real cluster keeps its name before its own vote is logged', () => {
+  const tally = { node: 4, majority: countOf('votes', [], { pending: 4 }), entry: '', hasRival: true, member: 'm4' };
+  expect(JSON.stringify(largeTallyLines(tally, 600, 1, EN))).toContain('m4 has 0 votes; 3 needed');
+});

@@ -41,13 +41,14 @@ function countWordings({ node, majority, entry, hasRival, member }: LargeTally, 
   const { of, pending, term } = majority;
   const { sentences, counts, saving, won } = marks.largeTally;
   const inTerm = (words: string): string => (term === undefined ? words : `${words} ${marks.inTerm(term)}`);
-  const isSaving = have.length === 0 && pending !== undefined && (of === 'votes' || of === 'copies');
+  // A server's log does not say when a vote is being saved.
+  const isSaving = member === undefined && have.length === 0 && pending !== undefined && (of === 'votes' || of === 'copies');
   const counting = majority.isPast ? won : sentences[of];
   const sentence = isSaving ? saving[of](node, entry) : counting(node, have.length, entry);
   const briefs = isSaving
     ? [saving.brief]
     : [counts[of](have.length, entry), ...(of === 'copies' ? [marks.copies.known(have.length)] : [])];
-  if (member !== undefined && !isSaving) return briefs.map((brief) => inTerm(marks.largeTally.ofMember(member, brief)));
+  if (member !== undefined) return briefs.map((brief) => inTerm(marks.largeTally.ofMember(member, brief)));
   const named = hasRival ? briefs.map((brief) => marks.at(node, brief)) : briefs;
   return [sentence, ...named].map(inTerm);
 }

@@ -4,6 +4,7 @@ import { type Fact, type Place, placeOf } from './facts.ts';
 import { learnersOf } from './learners.ts';
 import { type Ending, isStart, type TimeRange } from './lives.ts';
 import type { Member } from './members.ts';
+import { type DurationRange, durationRangeOf } from './precision.ts';
 import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
 
@@ -15,9 +16,15 @@ interface Happened {
   readonly line: Place | undefined;
 }
 
+interface Duration {
+  readonly lasted: Micros | undefined;
+  /** Present if the lines do not give the duration exactly. */
+  readonly durationRange?: DurationRange | undefined;
+}
+
 export type ReportedEvent =
   | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
-  | (Happened & { readonly type: 'no-leader' | 'saw-no-leader'; readonly lasted: Micros | undefined })
+  | (Happened & Duration & { readonly type: 'no-leader' | 'saw-no-leader' })
   | (Happened & { readonly type: 'ended'; readonly how: Ending })
   | (Happened & { readonly type: 'started' | 'learner-added' | 'promoted' })
   /** `isCutOff`: it had not heard from a majority. */
@@ -34,16 +41,20 @@ const MOST_EVENTS = 500;
 
 const happened = (at: Micros, { label }: Member, fact?: Fact): Happened => ({ at, member: label, line: fact && placeOf(fact) });
 
+function durationOf(run: ObservedRun, from: Micros, to: Micros | undefined): Duration {
+  return { lasted: to && to - from, durationRange: durationRangeOf(run, from, to) };
+}
+
 export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readonly ReportedEvent[] {
   const elected = run.elections.slice(0, MOST_EVENTS).map(({ at, term, winner, votes, proof }): ReportedEvent => {
     return { type: 'elected', ...happened(at, winner, proof[0]), term, votes: votes.map(({ label }) => label) };
   });
   const alone = run.withoutLeader.slice(0, MOST_EVENTS).map(({ member, from, to, fact }): ReportedEvent => {
-    return { type: 'saw-no-leader', ...happened(from, member, fact), lasted: to && to - from };
+    return { type: 'saw-no-leader', ...happened(from, member, fact), ...durationOf(run, from, to) };
   });
   const known = run.leaderless.filter(({ isUnknown }) => !isUnknown);
   const lost = known.slice(0, MOST_EVENTS).map(({ from, to, after, proof }): ReportedEvent => {
-    return { type: 'no-leader', ...happened(from, after, proof[0]), range: rangeAt(run, from), lasted: to && to - from };
+    return { type: 'no-leader', ...happened(from, after, proof[0]), range: rangeAt(run, from), ...durationOf(run, from, to) };
   });
   const processes = run.members.all.flatMap((member) =>
     livesOf(run, member).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [

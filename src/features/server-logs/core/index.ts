@@ -13,6 +13,7 @@ export type { Ending, Life, TimeRange } from './lives.ts';
 export { readInput, type Skipped } from './log-input.ts';
 export type { Member } from './members.ts';
 export { neutral } from './neutral.ts';
+export type { DurationRange } from './precision.ts';
 export { type Quote, quotesOf } from './quotes.ts';
 export { lineForm } from './read/line-form.ts';
 export { LogReader, type ReadLogs } from './reader.ts';

@@ -13,6 +13,7 @@ import { between, latestAt } from './lists.ts';
 import { hasEarlierProcess, isStart, type Life } from './lives.ts';
 import type { Skipped } from './log-input.ts';
 import type { Member } from './members.ts';
+import { type DurationRange, durationRangeOf } from './precision.ts';
 import type { ReadLogs } from './reader.ts';
 import { type Replay, replayOf } from './replay/replay.ts';
 import { type ObservedRun, observedRun, shownMembers } from './run.ts';
@@ -40,6 +41,8 @@ export interface ReportedFinding extends Omit<Finding, 'members' | 'others' | 'w
   readonly members: readonly string[];
   /** The logs show that the fault has ended. */
   readonly isOver?: boolean | undefined;
+  /** Present if the lines do not give the duration exactly. */
+  readonly durationRange?: DurationRange | undefined;
   /** The number of warnings and errors that it explains. */
   readonly explained?: number | undefined;
   /** Whether the report has lines that are cut, or warnings or errors that no finding explains. */
@@ -57,6 +60,8 @@ export interface Leading {
   readonly leader: string | undefined;
   /** The given logs show no leader, but the other members may have had one. */
   readonly isUnknown?: boolean | undefined;
+  /** Present if the lines do not give the duration exactly. */
+  readonly durationRange?: DurationRange | undefined;
 }
 
 /** Members that were on one side of a network partition. */
@@ -152,6 +157,7 @@ export function reportOf(
       wouldTell: finding.wouldTell?.map(({ label }) => label) ?? [],
       proof: placesOf(finding.proof),
       isOver: statusOf(logged, finding) === 'over',
+      durationRange: durationRangeOf(logged, finding.from, finding.to),
       explained: explained.get(finding) ?? 0,
       hasUnexplained: unexplained.length > 0 || logs.counts.some(({ cut }) => cut > 0),
     })),
@@ -202,7 +208,9 @@ function leadingOf(run: ObservedRun, begin: Micros, end: Micros): readonly Leadi
     const to = Math.min(end, reigns[i + 1]?.from ?? end);
     return to > from ? { from: Math.max(begin, from), to, leader: leader?.label, isUnknown } : [];
   });
-  return thinned(leading);
+  return thinned(leading).map((span) =>
+    span.leader === undefined ? { ...span, durationRange: durationRangeOf(run, span.from, span.to) } : span,
+  );
 }
 
 /** Names the leaders of all separate clusters in the last bar, from the time when each of them was leading. */

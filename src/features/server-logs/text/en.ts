@@ -109,7 +109,7 @@ export const SERVER_LOGS_EN = {
     levels: { warning: 'warning', error: 'error', fatal: 'fatal' },
     unlisted: '(other messages, or text that a link does not hold)',
     count: (warnings: number, errors: number) =>
-      `No finding explains ${[warnings > 0 && count(warnings, 'warning', 'warnings'), errors > 0 && count(errors, 'error', 'errors')].filter(Boolean).join(' and ')}.`,
+      `${[warnings > 0 && count(warnings, 'warning', 'warnings'), errors > 0 && count(errors, 'error', 'errors')].filter(Boolean).join(' and ')} ${warnings + errors === 1 ? 'remains' : 'remain'} unexplained.`,
     withoutLevel: (lines: number) =>
       `${count(lines, 'line has', 'lines have')} no level, so errors may be missing from this report. journalctl -p warning lists them.`,
     commonEnd: (who: string) => `${who} is one end of every failed connection among them.`,
@@ -157,6 +157,7 @@ export const SERVER_LOGS_EN = {
     name: 'Timeline',
     leader: 'Leader',
     none: 'no leader',
+    noneBriefly: 'none',
     noLog: 'no log',
     cutOff: 'cut off',
     cutFrom: (who: string) => `cut off from ${who}`,

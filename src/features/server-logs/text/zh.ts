@@ -141,6 +141,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     name: '时间线',
     leader: '领导者',
     none: '无领导者',
+    noneBriefly: '无',
     cutOff: '被隔离',
     cutFrom: (who) => `与 ${who} 断开`,
     noLog: '无日志',

@@ -9,7 +9,7 @@ import { RecordedStage, RecordingHead, RecordingScreen, RecordingViews, useRecor
 import { useFrame, useSessionState } from '#ui/session-context.tsx';
 import type { ObservedFrames, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { fineClockOf, recordingOf, saidText } from '../view/index.ts';
+import { frameTimeText, recordingOf, saidText } from '../view/index.ts';
 import { ReportCrumbs } from './crumbs.tsx';
 import { Evidence } from './evidence.tsx';
 import { lineName, loadFrames, useIncident } from './incident.ts';
@@ -101,7 +101,7 @@ function Caption({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>)
   return (
     <>
       <p>
-        <time className={styles.clock}>{fineClockOf(report)(observed.begin + frame.time)}</time> {sentence}
+        <time className={styles.clock}>{frameTimeText(report, observed.begin, frame)}</time> {sentence}
       </p>
       {!playing && frame.line !== undefined && <Evidence key={number} places={[frame.line]} files={report.files} />}
       <Announcer text={sentence} step={number} />

@@ -33,9 +33,11 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
   const clock = clockOf(report);
   const height = LEADING + GAP + LANE * lanes.length;
   const title = (who: string, { is, from, to }: Bar) => words.span(who, is === 'none' ? words.none : words.is[is], clock(from), clock(to));
-  const leads = ({ is, leader = '', from, to, width: room }: Bar) => {
-    const lasted = lengthText(text, to - from);
-    const labels = is === 'none' ? [`${words.none} ${lasted}`, lasted] : [is === 'unknown' ? words.is.unknown : leader];
+  const leads = ({ is, leader = '', from, to, durationRange, width: room }: Bar) => {
+    const lasted = lengthText(text, to - from, durationRange);
+    // Without the members' rows there is no key, so a narrow bar must say what it is.
+    const shorter = lanes.length === 0 ? [words.none, words.noneBriefly] : [lasted];
+    const labels = is === 'none' ? [`${words.none} ${lasted}`, ...shorter] : [is === 'unknown' ? words.is.unknown : leader];
     return labels.find(({ length }) => (length + 1) * LETTER < room) ?? '';
   };
   const gaps = leading.filter(({ is }) => is === 'none');
@@ -162,7 +164,9 @@ function Legend({ drawing: { leading, lanes, cuts, breaks }, hasZone }: { readon
   const gaps = leading.filter(({ is }) => is === 'none');
   // The legend names a gap that is too narrow for its own label.
   const gapLegend =
-    gaps.length === 1 && gaps[0] !== undefined ? `${words.none} ${lengthText(text, gaps[0].to - gaps[0].from)}` : words.none;
+    gaps.length === 1 && gaps[0] !== undefined
+      ? `${words.none} ${lengthText(text, gaps[0].to - gaps[0].from, gaps[0].durationRange)}`
+      : words.none;
   const labels = { ...words.is, none: gapLegend, cut: words.cutOff };
   const isAbsent: Partial<Record<keyof typeof labels, boolean>> = {
     deposed: !lanes.some(({ bars }) => bars.some(({ is }) => is === 'deposed')),

@@ -20,6 +20,12 @@ function sentenceOf({ serverLogs: { line, trace, event, entries } }: IncidentTex
   return line[what as keyof typeof line](who, other, term);
 }
 
+/** The time of a frame, with milliseconds only if its line gives them. */
+export function frameTimeText(report: Report, begin: Micros, { time, isTimeRounded }: ObservedFrame): string {
+  const exact = fineClockOf(report)(begin + time);
+  return isTimeRounded ? exact.replace(/\.\d+/, '') : exact;
+}
+
 interface Cut {
   readonly links: Frame['links'];
   readonly frames: ReadonlySet<ObservedFrame>;
@@ -71,7 +77,7 @@ export function recordingOf(
     frames: frames.map((frame) => ({
       ...frame,
       links: cuts.flatMap((cut) => (cut.frames.has(frame) ? cut.links : [])),
-      told: `${clock(begin + frame.time)} ${saidText(text, frame)}`,
+      told: `${frameTimeText(report, begin, frame)} ${saidText(text, frame)}`,
     })),
   };
 }

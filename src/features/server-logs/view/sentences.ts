@@ -1,5 +1,14 @@
 /** What happened, in words. */
-import { type Code, isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding, type TimeRange } from '../core/index.ts';
+import {
+  type Code,
+  type DurationRange,
+  isoTime,
+  type Micros,
+  type Report,
+  type ReportedEvent,
+  type ReportedFinding,
+  type TimeRange,
+} from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 
 export type Clock = (at: Micros) => string;
@@ -28,12 +37,15 @@ export function fineClockOf({ isLab }: Pick<Report, 'isLab'>): Clock {
   return (at) => (isLab ? `${(at / SECOND).toFixed(3)} s` : isoTime(at).slice(11, 23));
 }
 
-/** `0.5 s`, `14 s`, `3 min`; empty where it is not known. */
-export function lengthText({ serverLogs: { length } }: IncidentText, span: Micros | undefined): string {
+const tenths = (span: Micros): number => Math.round((10 * span) / SECOND) / 10;
+
+/** Formats a duration, such as `0.5 s` or `3 min`. A short one with a range is given as that range. It is empty if the duration is unknown. */
+export function lengthText({ serverLogs: { length } }: IncidentText, span: Micros | undefined, range?: DurationRange): string {
   if (span === undefined || !Number.isFinite(span)) return '';
   const seconds = span / SECOND;
+  if (range !== undefined && seconds < 10) return length.seconds(`${tenths(range.least)}–${tenths(range.most)}`);
   if (seconds < 0.1) return length.milliseconds(`${Math.round(span / 1_000)}`);
-  if (seconds < 10) return length.seconds(`${Math.round(10 * seconds) / 10}`);
+  if (seconds < 10) return length.seconds(`${tenths(span)}`);
   if (seconds < 100) return length.seconds(`${Math.round(seconds)}`);
   return seconds < 5_400 ? length.minutes(`${Math.round(seconds / 60)}`) : length.hours(`${Math.round(seconds / 360) / 10}`);
 }
@@ -96,10 +108,13 @@ function timeText({ serverLogs: { time } }: IncidentText, clock: Clock, at: Micr
   return to === undefined ? time.notBefore(from) : time.between(from, to);
 }
 
-/** The time until `end`, or its lower bound if the beginning is only known as a range. Empty if there is none. */
-function durationText(text: IncidentText, from: Micros, range: TimeRange | undefined, end: Micros | undefined): string {
-  if (end === undefined || range === undefined) return lengthText(text, end === undefined ? undefined : end - from);
-  return range.to !== undefined && range.to < end ? text.serverLogs.time.atLeast(lengthText(text, end - range.to)) : '';
+/** How long a finding lasted, or a lower bound if its beginning is only known as a range. Empty if there is none. */
+function durationText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>): string {
+  const { from, to, onset, range, durationRange } = finding;
+  if (to === undefined || finding.isEndUndated) return '';
+  if (onset === undefined && range === undefined) return lengthText(text, to - from, durationRange);
+  const latestStart = onset ?? range?.to;
+  return latestStart !== undefined && latestStart < to ? text.serverLogs.time.atLeast(lengthText(text, to - latestStart)) : '';
 }
 
 export interface FindingText {
@@ -127,7 +142,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     at: onset === undefined ? timeText(text, clock, from, range) : time.notAfter(clock(onset)),
     until: to === undefined ? '' : clock(to),
     hasOnset: onset !== undefined,
-    lasted: durationText(text, from, onset === undefined ? range : { from: onset, to: onset }, finding.isEndUndated ? undefined : to),
+    lasted: durationText(text, finding),
     span: lengthText(text, finding.span),
     timeout: lengthText(text, finding.timeout),
     outage: lengthText(text, outage && outage.to - outage.from),
@@ -178,9 +193,9 @@ function plainEventText(text: IncidentText, event: ReportedEvent): string {
     case 'no-leader':
       return event.lasted !== undefined && event.lasted < AT_ONCE
         ? words.replaced(event.member)
-        : words['no-leader'](lengthText(text, event.lasted));
+        : words['no-leader'](lengthText(text, event.lasted, event.durationRange));
     case 'saw-no-leader':
-      return words['saw-no-leader'](event.member, lengthText(text, event.lasted));
+      return words['saw-no-leader'](event.member, lengthText(text, event.lasted, event.durationRange));
     case 'stepped-down':
       return words.steppedDown(event.member, event.isCutOff);
     case 'transfer':

@@ -1,6 +1,6 @@
 /** The timeline of an incident: who led, and what each member was, by the clock; where nothing changes for long, time is shortened. */
 import { cumsum, pairs, type ScaleLinear, scaleLinear, sum } from 'd3';
-import type { Alarm, Micros, Report, Span } from '../core/index.ts';
+import type { Alarm, DurationRange, Micros, Report, Span } from '../core/index.ts';
 import { clockOf } from './sentences.ts';
 
 export interface Bar {
@@ -12,6 +12,7 @@ export interface Bar {
   readonly to: Micros;
   /** Who leads. */
   readonly leader?: string | undefined;
+  readonly durationRange?: DurationRange | undefined;
 }
 
 export interface TimelineDrawing {
@@ -51,7 +52,12 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
   const bar = ({ from, to }: Pick<Span, 'from' | 'to'>): Omit<Bar, 'is'> => ({ x: axis(from), width: axis(to) - axis(from), from, to });
   const laneOf = (member: string): number => members.findIndex(({ label }) => label === member);
   const leadingBars = leading.map(
-    (each): Bar => ({ ...bar(each), is: each.isUnknown ? 'unknown' : each.leader === undefined ? 'none' : 'leader', leader: each.leader }),
+    (each): Bar => ({
+      ...bar(each),
+      is: each.isUnknown ? 'unknown' : each.leader === undefined ? 'none' : 'leader',
+      leader: each.leader,
+      durationRange: each.durationRange,
+    }),
   );
   const [begin = 0, end = begin] = about.map(axis);
   return {
