@@ -9,7 +9,7 @@ import { isFirstVisit } from '../state/first-visit.ts';
 import { followOwnScenes } from '../state/own-scenes.ts';
 import { lastPresetFrame, roadNow, scenesNow, usePresetBeats } from '../state/preset-beats.ts';
 import { notedScenes, setScenes } from '../state/scene.ts';
-import { useShowScene, useStageScene } from '../state/stage-scene.ts';
+import { useHasAuthor, useShowScene, useStageScene } from '../state/stage-scene.ts';
 
 export function SceneLoader() {
   const session = useSession();
@@ -23,7 +23,7 @@ export function SceneLoader() {
   const otherStops = road.beats.filter(({ frame }) => beats.every((beat) => beat.frame !== frame));
   const stops = [...beats, ...otherStops].sort((a, b) => a.frame - b.frame);
   const common = lastPresetFrame(session);
-  const hasAuthor = useStageScene(({ isLesson, isGuided, logsEditor }) => isLesson || isGuided || logsEditor === 'draft');
+  const hasAuthor = useHasAuthor();
   const isCompared = useSessionState(({ versus }) => versus !== null);
   const isRecorded = cluster.logs !== undefined || cluster.code !== undefined;
   const tellsCommands = common !== undefined && !hasAuthor && !isCompared && !isRecorded && !(isSlide && bookmarks.length > 0);

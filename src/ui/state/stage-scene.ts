@@ -162,6 +162,11 @@ export function hasChosenMarks(focus: StageFocus | undefined): boolean {
   return focus?.kind === 'harm' || focus?.kind === 'scene';
 }
 
+/** A lesson, a challenge or a draft decides what the run's scenes are. */
+export function useHasAuthor(): boolean {
+  return useStageScene(({ isLesson, isGuided, logsEditor }) => isLesson || isGuided || logsEditor === 'draft');
+}
+
 export function useHidesLogs(): boolean {
   return useStageScene(({ hidden }) => hidden.includes('logs'));
 }

@@ -6,14 +6,14 @@ import { useSessionState, useText } from '../../../session-context.tsx';
 import { useOwnSceneCount } from '../../../state/own-scenes.ts';
 import { usePresenting } from '../../../state/presenting.ts';
 import { useScenes } from '../../../state/scene.ts';
-import { useStageScene } from '../../../state/stage-scene.ts';
+import { useHasAuthor } from '../../../state/stage-scene.ts';
 import { openTab } from '../../../tabs.ts';
 import styles from './scene-label.module.css';
 
 /** Lessons, comparisons, presentations and embeds have no list of scenes. */
 export function useHasSceneList(): boolean {
   const count = useScenes().scenes.length + useOwnSceneCount();
-  const hasAuthor = useStageScene(({ isLesson, isGuided, logsEditor }) => isLesson || isGuided || logsEditor === 'draft');
+  const hasAuthor = useHasAuthor();
   const isCompared = useSessionState(({ versus }) => versus !== null);
   return !usePresenting() && !isEmbedded() && !hasAuthor && !isCompared && count > 0;
 }
