@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, commandCount, saidIn } from '#scenario';
-import type { Command } from '#sim';
+import { type Command, nodeOf } from '#sim';
 import type { Catalogue } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
@@ -11,7 +11,7 @@ import { Announcer } from '../../controls/notices/announcer.tsx';
 import { focusContent, reveal } from '../../controls/offer-focus.ts';
 import { withWholeAssignments } from '../../controls/whole-assignments.ts';
 import { BareStrip } from '../../playback/narration/strip.tsx';
-import { useSessionState, useText } from '../../session-context.tsx';
+import { useFrame, useSessionState, useText } from '../../session-context.tsx';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { type ChallengeRule, useShowScene } from '../../state/stage-scene.ts';
@@ -91,6 +91,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
           <p ref={reveal} className={own.verdict} data-solved={isSolved}>
             {verdict}
             {advice !== '' && <span className={own.conclusion}> {advice}</span>}
+            {isSolved && <PendingVotesNote />}
             {isSolved && <span className={own.count}> {words.used(used, best)}</span>}
           </p>
         )}
@@ -104,7 +105,12 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
           </Next>
         )}
       </div>
-      <div className={own.narration} data-begun={hasBegun} data-yields={advice !== ''}>
+      <div
+        className={own.narration}
+        data-begun={hasBegun}
+        data-under-advice={advice !== ''}
+        data-yields={advice !== '' && (isHinted || isSolved)}
+      >
         <WithRing>
           <BareStrip hasWhy={of.host?.onSolved === undefined} isSilent={used === 0} />
         </WithRing>
@@ -140,6 +146,16 @@ function ChallengeHead({ run, attempt, children }: ChallengeProps & { readonly c
       <CloseButton of={of} />
     </header>
   );
+}
+
+/** A vote is split once the nodes have voted, which can be before the candidates' tallies show it. */
+function PendingVotesNote(): ReactNode {
+  const { course: words } = useText();
+  const { flights, nodes } = useFrame();
+  const isPending = flights.some(
+    ({ message }) => message.type === 'MsgVoteResp' && !message.reject && nodeOf(nodes, message.to)?.state === 'StateCandidate',
+  );
+  return isPending && <span className={own.conclusion}> {words.pendingVotes}</span>;
 }
 
 function showGoal(goal: HTMLElement | null): void {

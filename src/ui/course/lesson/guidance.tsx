@@ -20,7 +20,7 @@ export function Guidance({ file, advice, isHinted, hasBegun }: GuidanceProps): R
   const howToAct = useHowToAct(file);
   const isPhone = useIsUprightPhone();
   if (advice === '') return !hasBegun && <p>{manualHint ?? howToAct}</p>;
-  // On a phone, the advice takes the place of the narration, which would have said how to deliver a message.
+  // On a phone, the narration has no room beside the advice to say how to deliver a message.
   return (
     <p>
       {advice} {isPhone && !isHinted && manualHint}

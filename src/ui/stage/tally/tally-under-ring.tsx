@@ -30,6 +30,9 @@ export function TallyUnderRing({ box }: { readonly box: Box }): ReactNode {
   // The slots keep their place while the sentence changes.
   const left = Math.max(MARGIN, (width - USUAL_WIDTH * scale) / 2);
   const room = { width: (width - left - MARGIN) / scale, lines: scale > 1 ? 1 : 2 };
-  const lines = wordTallies(tallies, step.frame, room, text, logs?.members);
+  const ranked = wordTallies(tallies, step.frame, room, text, logs?.members);
+  // Rival candidates keep their lines, whichever of them the step is about.
+  const isElection = ranked.every(({ mark }) => mark.majority.of === 'votes');
+  const lines = isElection ? ranked.toSorted((a, b) => a.mark.node - b.mark.node) : ranked;
   return <LargeTallies {...{ lines, width, left, scale }} frame={step.frame} height={Math.ceil(room.lines * scale * TALLY_LINE)} />;
 }

@@ -192,6 +192,7 @@ export const COURSE_EN = {
     members: 'To change the members, choose Details → Nodes and options.',
     terminal: 'Type commands into the terminal of a node.',
   },
+  pendingVotes: 'A vote is counted when it arrives.',
   solvedBriefly: 'Solved.',
   refused: (command: string) => `“${command}” is not allowed in this challenge. Undo it or start again.`,
   lost: (reason: string) => `This attempt is lost. ${reason}`,
