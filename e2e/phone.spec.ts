@@ -45,8 +45,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await panel.getByRole('button', { name: 'Node actions' }).tap();
   await page.getByRole('menuitem', { name: /^Crash/ }).tap();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
-  await panel.getByRole('button', { name: 'Node actions' }).tap();
-  await page.getByRole('menuitem', { name: /^Restart/ }).tap();
+  await panel.getByRole('button', { name: /^Restart/ }).tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
   await cluster.button('Back: previous event').tap();
@@ -242,4 +241,21 @@ test('a small embed names the event under a scene’s note', async ({ page }) =>
   await page.setViewportSize({ width: 800, height: 480 });
   await page.goto('./?embed=1#snapshot-limbo?step=167');
   await expect(page.locator('[data-part="sentence"] p', { hasText: 'Node 2 is told that' })).toBeInViewport({ ratio: 1 });
+});
+
+test('Help begins with buttons, and leads to the Legend, which explains the pause sign', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=116', 'remembered');
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Log analysis' })).toBeInViewport();
+  await cluster.button('What the marks mean').tap();
+  await expect(page.getByRole('tabpanel')).toContainText('paused the leader is waiting');
+});
+
+test('the programming lab leads to its task from the first screen', async ({ page }) => {
+  await page.goto('./#?screen=code');
+  const link = page.getByRole('button', { name: 'Read the task' });
+  await expect(link).toBeInViewport();
+  await link.tap();
+  await expect(page.getByRole('region', { name: 'The task' }).getByRole('listitem').first()).toBeInViewport();
 });

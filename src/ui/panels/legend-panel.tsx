@@ -6,6 +6,7 @@ import { entryAt, lastIndexOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { cellText } from '#view/log';
 import { arcPath, arrowPaths, CARD, FOCUS_ABOVE, halfRow } from '#view/stage';
+import { marksOf } from '#view/step';
 import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSessionState, useText } from '../session-context.tsx';
@@ -104,6 +105,7 @@ function useLogRows(): readonly ReactNode[] {
   const text = useText();
   const { legend } = text.layout;
   const [frame] = useShownFrame();
+  const hasPauseSign = marksOf(useMarks(), 'tag').some(({ tone, window }) => tone === 'paused' && window === undefined);
 
   if (useLacksLogs()) return [];
   const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find((each) => each?.type === 'EntryNormal');
@@ -115,6 +117,11 @@ function useLogRows(): readonly ReactNode[] {
       </LegendRow>
     ),
     <EntryStateRows key="states" />,
+    hasPauseSign && (
+      <LegendRow key="paused" name={legend.paused} means={legend.pausedMeans}>
+        <path d="M-3 -5v10M3 -5v10" stroke="var(--ink)" strokeWidth={3} />
+      </LegendRow>
+    ),
   ];
 }
 

@@ -67,6 +67,8 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     },
   },
   guide: {
+    summary: '分阶段实现 Raft。',
+    read: '阅读任务说明',
     title: '各阶段的要求',
     goals: {
       1: '选出一个领导者，用心跳维持它，并在它被隔离时选出新的领导者。',

@@ -27,7 +27,7 @@ import { Checklist, CheckStatus, RepeatStatus } from './report.tsx';
 import { Share } from './share.tsx';
 import { StartOver } from './start-over.tsx';
 import { copyOf } from './stored-programs.ts';
-import { TaskGuide } from './task-guide.tsx';
+import { TaskGuide, TaskLink } from './task-guide.tsx';
 import { useDifference, useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
 import {
@@ -82,6 +82,7 @@ export function CodeScreen(): ReactNode {
             <Change />
           </>
         )}
+        {shown === 'task' && <TaskLink />}
         {programs.hasUnsaved() && <Alert>{words.notSaved}</Alert>}
         <div className={styles.code}>
           <Editor faultyLine={syntaxLine ?? (origin === 'editor' ? problem?.line : undefined)} />

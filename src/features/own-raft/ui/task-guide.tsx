@@ -1,5 +1,6 @@
 /** Explains the stages, and the rules to implement. It takes the place of the run, so that it can be read beside the code. */
 import type { ReactNode } from 'react';
+import { TextButton } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { OverStage } from '#ui/kit/screens.ts';
@@ -8,10 +9,27 @@ import { STAGES } from '../view/checklist.ts';
 import styles from './panel.module.css';
 import { RuleList } from './rule-list.tsx';
 
+const GUIDE_ID = 'own-raft-task';
+
+/** In a narrow window the task is below the editor, so this line above the editor leads to it. */
+export function TaskLink(): ReactNode {
+  const { guide: words } = useWords(OWN_WORDS).own;
+  const show = (): void => {
+    const guide = document.getElementById(GUIDE_ID);
+    guide?.focus({ preventScroll: true });
+    guide?.scrollIntoView();
+  };
+  return (
+    <p className={styles.taskLink}>
+      {words.summary} <TextButton onClick={show}>{words.read}</TextButton>
+    </p>
+  );
+}
+
 export function TaskGuide(): ReactNode {
   const { guide: words, panel, stages } = useWords(OWN_WORDS).own;
   return (
-    <OverStage className={styles.guide} aria-label={panel.task} tabIndex={0}>
+    <OverStage id={GUIDE_ID} className={styles.guide} aria-label={panel.task} tabIndex={0}>
       <h2>{words.title}</h2>
       <ol>
         {STAGES.map((stage) => (

@@ -1,24 +1,41 @@
 /** The Help dialog: an introduction, a link to the manual, the keyboard map, and the version. */
 import type { ReactNode } from 'react';
+import { isEmbedded } from '#page/address.ts';
+import { LAB, useRoute } from '#page/route.ts';
 import { ChangeKeys, Key } from '../../actions/keys/change-keys.tsx';
 import { setSingleKeys, useSingleKeys } from '../../actions/keys/single-keys.ts';
 import { type ActionId, SHORTCUT_GROUPS, SHORTCUTS } from '../../actions/shortcuts.ts';
+import { Button } from '../../controls/button.tsx';
 import styles from '../../controls/dialog.module.css';
 import { Dialog } from '../../controls/dialog.tsx';
 import { ManualLink } from '../../controls/manual-link.tsx';
 import { OfflineLine } from '../../controls/notices/offline-status.tsx';
 import { releaseName } from '../../controls/notices/release-name.ts';
 import { useText } from '../../session-context.tsx';
+import { useIsTouchScreen } from '../../state/layout.ts';
+import { openTab } from '../../tabs.ts';
 import { EntryPoints } from './entry-points.tsx';
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { keys, top } = useText();
   const { help } = top;
+  // A touch screen seldom has a keyboard, so the buttons come before the keys there.
+  const isTouchScreen = useIsTouchScreen();
+  const features = (
+    <>
+      <h3>{help.also}</h3>
+      <p className={styles.ways}>
+        <EntryPoints onOpen={onClose} />
+      </p>
+    </>
+  );
   return (
     <Dialog title={`${help.title} · ${keys.title}`} onClose={onClose}>
       <p className={styles.note}>
         {help.whatText} <ManualLink>{help.manual}</ManualLink>
       </p>
+      <LegendButton onOpen={onClose} />
+      {isTouchScreen && features}
       <h3>{keys.title}</h3>
       <p className={styles.note}>{keys.note}</p>
       <ChangeKeys />
@@ -35,14 +52,22 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
         ))}
       </div>
       <SingleKeys />
-      <h3>{help.also}</h3>
-      <p className={styles.ways}>
-        <EntryPoints onOpen={onClose} />
-      </p>
+      {!isTouchScreen && features}
       <OfflineLine />
       <p className={styles.note}>{releaseName()}</p>
     </Dialog>
   );
+}
+
+/** Opens the Legend. Only the laboratory is sure to have that panel. */
+function LegendButton({ onOpen }: { readonly onOpen: () => void }): ReactNode {
+  const { help } = useText().top;
+  if (useRoute().screen !== LAB.screen || isEmbedded()) return null;
+  const open = (): void => {
+    onOpen();
+    openTab('legend');
+  };
+  return <Button onClick={open}>{help.legend}</Button>;
 }
 
 function ShortcutRows({ id }: { readonly id: ActionId }) {

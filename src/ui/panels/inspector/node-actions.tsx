@@ -1,8 +1,11 @@
-/** The inspector's commands for a node: a button for the node's menu, and the faults that need a form. */
+/** The inspector's commands for a node: Crash or Restart, a button for the node's menu, and the faults that need a form. */
 
 import { type ReactNode, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
+import { isEnabled, runAction } from '../../actions/action.ts';
+import { useActionContext } from '../../actions/context.ts';
+import { NODE_ACTIONS } from '../../actions/node-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { EtcdOnly } from '../../controls/etcd-only.tsx';
 import { Icon } from '../../controls/icon.tsx';
@@ -28,6 +31,7 @@ export function NodeActions({ node, frame }: NodeActionsProps): ReactNode {
   return (
     <>
       <div className={styles.actions}>
+        <CrashButton node={node.id} />
         <MenuButton key={node.id} node={node.id} />
         <EtcdOnly>
           <MembershipActions node={node.id} frame={frame} />
@@ -39,6 +43,14 @@ export function NodeActions({ node, frame }: NodeActionsProps): ReactNode {
       </EtcdOnly>
     </>
   );
+}
+
+/** The most common command stays in sight. It restarts a node that is down. */
+function CrashButton({ node }: { readonly node: NodeId }): ReactNode {
+  const text = useText();
+  const context = useActionContext(node);
+  const { crash } = NODE_ACTIONS;
+  return isEnabled(crash, context) && <Button onClick={() => runAction(crash, context)}>{crash.menuLabel(text, context)}</Button>;
 }
 
 function MenuButton({ node }: { readonly node: NodeId }): ReactNode {

@@ -12,6 +12,8 @@ import { useText } from '../../session-context.tsx';
 
 export interface ObjectMenu {
   readonly title: string;
+  /** Says that a message is lost, which explains why its bar has so few actions. */
+  readonly note?: string | undefined;
   readonly items: readonly MenuItem[];
   /** A message's sender and receiver. */
   readonly ends?: readonly NodeId[];
@@ -28,9 +30,10 @@ export function useNodeMenu(id: NodeId): ObjectMenu {
 export function useMessageMenu(): ObjectMenu {
   const text = useText();
   const context = useActionContext();
-  const message = selectedFlight(context)?.message;
+  const { message, status } = selectedFlight(context) ?? {};
+  const note = status === 'lost' ? text.tips.status.lost : undefined;
   const title = message === undefined ? '' : `${text.messageName(namedType(message))} ${message.from} → ${message.to}`;
-  return { title, items: itemsOf(MESSAGE_MENU, text, context), ends: message === undefined ? [] : [message.from, message.to] };
+  return { title, note, items: itemsOf(MESSAGE_MENU, text, context), ends: message === undefined ? [] : [message.from, message.to] };
 }
 
 function itemsOf(sections: readonly (readonly Action[])[], text: Catalogue, context: ActionContext): readonly MenuItem[] {

@@ -66,7 +66,7 @@ export function ActionBar(props: ActionBarProps): ReactNode {
 /** How many of a node's actions fit into one row of a phone, before Details and the menu. */
 const PHONE_ACTIONS = 3;
 
-function Bar({ title, items, ends, on, origin, onMore, onClose }: ObjectMenu & ActionBarProps): ReactNode {
+function Bar({ title, note, items, ends, on, origin, onMore, onClose }: ObjectMenu & ActionBarProps): ReactNode {
   const { short } = useText().network.menu;
   const bar = useRef<HTMLDivElement>(null);
   const anchor = (on.type === 'node' && origin.querySelector('g[data-role]')) || origin;
@@ -84,7 +84,7 @@ function Bar({ title, items, ends, on, origin, onMore, onClose }: ObjectMenu & A
   return (
     // biome-ignore lint/a11y/useSemanticElements: a row of buttons is not a form's fieldset.
     <div ref={bar} className={styles.bar} popover="manual" role="group" aria-label={title} data-part="actions" data-paper="no">
-      {on.type === 'message' && <p className={styles.title}>{title}</p>}
+      {on.type === 'message' && <p className={styles.title}>{[title, note].filter(Boolean).join(' · ')}</p>}
       {actions.map(({ barLabel, run }) => (
         <Button
           key={barLabel}

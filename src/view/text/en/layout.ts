@@ -87,6 +87,8 @@ export const LAYOUT_EN = {
     },
     entry: 'entry',
     entryMeans: 'shows its term and its command, or only its term if it is narrow',
+    paused: 'paused',
+    pausedMeans: 'the leader is waiting before it sends this node more entries',
     inLogs: {
       unstable: 'may be lost in a crash',
       stable: 'survives a crash of this node',

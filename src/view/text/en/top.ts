@@ -61,6 +61,7 @@ export const TOP_EN = {
     whatText:
       'A cluster of real Raft nodes, running in this page. Raft keeps a replicated log consistent across servers, even when some of them crash or the network is partitioned.',
     manual: 'Open the docs',
+    legend: 'What the marks mean',
     also: 'Also in Flotilla',
   },
 };

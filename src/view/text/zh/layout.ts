@@ -84,6 +84,8 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     },
     entry: '条目',
     entryMeans: '显示任期和命令；格子较窄时只显示任期',
+    paused: '暂停发送',
+    pausedMeans: '领导者正在等待，暂不向该节点发送更多条目',
     inLogs: {
       unstable: '宕机时可能丢失',
       stable: '该节点宕机后仍然保留',

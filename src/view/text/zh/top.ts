@@ -104,6 +104,7 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
     title: '帮助',
     whatText: '这是一个在本页面中运行的真实 Raft 集群。即使部分服务器宕机或出现网络分区，Raft 也能保证各服务器上的复制日志一致。',
     manual: '打开文档（英文）',
+    legend: '各种标记的含义',
     also: 'Flotilla 的其他功能',
   },
 };
