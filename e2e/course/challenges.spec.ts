@@ -267,13 +267,16 @@ for (const [id, firstCommand] of [
   });
 }
 
-test('on a phone, a challenge says what has happened, and its tallies keep their order', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  const player = await playerOf(page, '21-split-vote-by-hand');
-  for (const node of [1, 2]) await player.node(node, 'Time out');
-  await expect(player.area.getByRole('heading', { name: /^Node 2 becomes a candidate/ })).toBeInViewport({ ratio: 1 });
-  await expect(player.area.getByText('Why?')).toBeInViewport();
-  await expect(page.locator('[data-part="tallies"]')).toHaveText(/Node 1 has.*Node 2 has/);
-  await player.deliver([1, 4], [2, 3]);
-  await expect(player.area).toContainText('A vote is counted when it arrives.', SLOW);
+test.describe('on a touch screen', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a challenge says what has happened, and its tallies keep their order', async ({ page }) => {
+    const player = await playerOf(page, '21-split-vote-by-hand');
+    for (const node of [1, 2]) await player.node(node, 'Time out');
+    await expect(player.area.getByRole('heading', { name: /^Node 2 becomes a candidate/ })).toBeInViewport({ ratio: 1 });
+    await expect(player.area.getByText('Why?')).toBeInViewport();
+    await expect(page.locator('[data-part="tallies"]')).toHaveText(/Node 1 has.*Node 2 has/);
+    await player.deliver([1, 4], [2, 3]);
+    await expect(player.area).toContainText('A vote is counted when it arrives.', SLOW);
+  });
 });

@@ -66,6 +66,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
   const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
   const place = placeInChapter(of);
   const isSolved = outcome.type === 'solved';
+  const hasWhy = of.host?.onSolved === undefined;
   const verdict = verdictText(text, { run, attempt }, best);
   // The explanation comes after the first command, so that it does not give the solution away. The hint takes its place.
   const unmet = used === 0 ? undefined : file.course.reached?.parts.find((_part, i) => progress?.met[i] === false);
@@ -109,10 +110,10 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
         className={own.narration}
         data-begun={hasBegun}
         data-under-advice={advice !== ''}
-        data-yields={advice !== '' && (isHinted || isSolved)}
+        data-yields={advice !== '' && (isSolved || !hasWhy)}
       >
         <WithRing>
-          <BareStrip hasWhy={of.host?.onSolved === undefined} isSilent={used === 0} />
+          <BareStrip hasWhy={hasWhy} isSilent={used === 0} />
         </WithRing>
       </div>
       <Announcer text={[verdict, advice].filter(Boolean).join(' ') || translated(file.course.goal)} step={0} />
