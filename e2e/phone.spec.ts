@@ -259,3 +259,12 @@ test('the programming lab leads to its task from the first screen', async ({ pag
   await link.tap();
   await expect(page.getByRole('region', { name: 'The task' }).getByRole('listitem').first()).toBeInViewport();
 });
+
+test('a link that opens a panel shows the ring above it, and no squeezed logs', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./?tab=legend#leader-crash?step=116');
+  await new ClusterPage(page).settled();
+  await expect(page.getByRole('tabpanel')).toContainText('follower');
+  await expect(page.locator('g[data-link]')).toHaveCount(10);
+  await expect(page.locator('[data-part="stage"]')).not.toContainText('awaits reply');
+});

@@ -45,10 +45,12 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
   const isCompared = useContext(SideContext) !== undefined;
   const story = useStoryPicture();
   const hadRows = useRef(false);
+  // Rows keep their logs when a sheet opens, unless it is only the sheet that leaves no room for a ring.
+  const hadRowsWithoutSheet = useRef(false);
   const [hasPanel, hasDiagram] = [Boolean(props.panel), Boolean(props.diagram)];
   const hasLogs =
     props.hasLogs &&
-    (!props.hasSheet || hadRows.current || hasPanelColumn({ hasPanel, hasDiagram, width })) &&
+    (!props.hasSheet || hadRowsWithoutSheet.current || hasPanelColumn({ hasPanel, hasDiagram, width })) &&
     (place === 'main' || !hasNodes || hasRoomForLogs({ width, height }, mostNodes, sides));
   const hasStatus = useHasStatus() && place === 'main';
   const content: Omit<StageContent, 'sides' | 'mostNodes'> = {
@@ -69,6 +71,7 @@ export function usePlan(props: BoardProps, { width, height }: Size): PlannedStag
     const hasRows = plan?.layout?.rows !== undefined;
     const fades = hasRows !== hadRows.current || (!hasRows && isUprightStage(content));
     hadRows.current = hasRows;
+    if (!props.hasSheet || story !== undefined) hadRowsWithoutSheet.current = hasRows;
     if (!isRearranged) return { plan, transition: undefined };
     return { plan, transition: fades ? 'fade' : 'glide' };
   }, [key, sides, mostNodes]);

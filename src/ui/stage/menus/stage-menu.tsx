@@ -84,7 +84,8 @@ function Bar({ title, note, items, ends, on, origin, onMore, onClose }: ObjectMe
   return (
     // biome-ignore lint/a11y/useSemanticElements: a row of buttons is not a form's fieldset.
     <div ref={bar} className={styles.bar} popover="manual" role="group" aria-label={title} data-part="actions" data-paper="no">
-      {on.type === 'message' && <p className={styles.title}>{[title, note].filter(Boolean).join(' · ')}</p>}
+      {on.type === 'message' && <p className={styles.title}>{title}</p>}
+      {note !== undefined && <p className={styles.note}>{note}</p>}
       {actions.map(({ barLabel, run }) => (
         <Button
           key={barLabel}
