@@ -23,7 +23,7 @@ test('an election that is logged in whole seconds gives a range, in the finding,
   expect(events).toContain('No leader for 0.5–1.5 s.');
   const { durationRange } = timelineDrawing(report, 1_000).leading.find(({ is }) => is === 'none');
   expect((durationRange.most - durationRange.least) / 1e6).toBeCloseTo(1);
-  expect(steps).toContain('15:22:50.114 m1 started.');
+  expect(steps).toContain('15:22:50.115 m1 started.');
   expect(steps).toContain('15:22:53 m1 starts an election.');
 });
 

@@ -1,7 +1,7 @@
 /** An observed run in the form of a simulated one. What lines cannot tell stays as in a node that has never started. */
 import { type Flight, type Frame, type FrameEvent, type NodeView, unborn } from '#sim';
 import type { Place } from '../facts.ts';
-import { imprecisionAt } from '../precision.ts';
+import { roundedLineTest } from '../precision.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
 import type { Micros } from '../time.ts';
 import { stepsOfLines } from './lines.ts';
@@ -14,7 +14,7 @@ export interface ObservedFrame extends Frame {
   readonly then: readonly Said[];
   /** Undefined: the others' lines prove it. */
   readonly line: Place | undefined;
-  /** The lines do not give the fraction of its second. */
+  /** Its line does not give the fraction of its second. */
   readonly isTimeRounded: boolean;
 }
 
@@ -45,16 +45,10 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
   let sent = 0;
   let time = 0;
   const frames: ObservedFrame[] = [];
-  // Thousands of lines can share one second, so each time is looked up once.
-  const rounded = new Map<Micros, boolean>();
-  const isRounded = (at: Micros): boolean => {
-    const answer = rounded.get(at) ?? imprecisionAt(run, at) > 0;
-    rounded.set(at, answer);
-    return answer;
-  };
+  const isRounded = roundedLineTest(run);
   const add = (event: FrameEvent, { says, then = NONE, line }: Pick<Step, 'says' | 'then' | 'line'>) => {
     const nothing = { links: NONE, calls: NONE, facts: NONE, violations: NONE, hash: 0 };
-    const isTimeRounded = isRounded(begin + time);
+    const isTimeRounded = line !== undefined && isRounded(line);
     frames.push({ number: frames.length, time, isTimeRounded, event, nodes, flights, ...nothing, says, then, line });
   };
   for (const [i, step] of steps.entries()) {
