@@ -50,7 +50,7 @@ function CrashButton({ node }: { readonly node: NodeId }): ReactNode {
   const text = useText();
   const context = useActionContext(node);
   const { crash } = NODE_ACTIONS;
-  return isEnabled(crash, context) && <Button onClick={() => runAction(crash, context)}>{crash.menuLabel(text, context)}</Button>;
+  return isEnabled(crash, context) && <Button onClick={() => runAction(crash, context)}>{crash.barLabel(text, context)}</Button>;
 }
 
 function MenuButton({ node }: { readonly node: NodeId }): ReactNode {
