@@ -51,7 +51,10 @@ function essence(logs: ReadLogs) {
   return {
     members: members.map(({ label, ids, isMissing }) => [named(label), ids.toSorted(), isMissing]),
     findings: findings.map(({ code, certainty, members: about, count }) => [code, certainty, about.map(named), count]),
-    events: events.map(({ at, line, member, ...event }) => JSON.stringify({ ...event, member: named(member), lasted: undefined })).sort(),
+    // Durations follow from the times, which are compared with a tolerance.
+    events: events
+      .map(({ at, line, member, lasted, durationRange, ...event }) => JSON.stringify({ ...event, member: named(member) }))
+      .sort(),
     times: events.map(({ at }) => at),
   };
 }

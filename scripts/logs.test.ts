@@ -116,7 +116,7 @@ test('in the simulator the same faults elect the same leaders', () => {
 test('the command says the state and the cause first, with its lines, and whether all agrees', async () => {
   const { out, complaints, code } = await logs(join(FOLDER, 'leader-killed'), join(FOLDER, 'first-boot'));
   expect(out).toMatch(
-    /leader-killed\n {2}When the logs end, m3 is the leader\. Running: m1, m2 and m3\.\n {2}The process of the leader m1 ended at 15:23:01\.52\d; m3 became leader after 0\.5 s\.\n/,
+    /leader-killed\n {2}When the logs end, m3 is the leader\. Running: m1, m2 and m3\.\n {2}The process of the leader m1 ended at 15:23:01\.52\d; m3 became leader after 0\.5–1\.5 s\.\n/,
   );
   expect(out).toContain(
     '      m2.log:74 2026-12-17 15:23:01.526190 E | rafthttp: failed to read 118dbe2082688029 on stream Message (unexpected EOF)',
