@@ -50,7 +50,9 @@ function CrashButton({ node }: { readonly node: NodeId }): ReactNode {
   const text = useText();
   const context = useActionContext(node);
   const { crash } = NODE_ACTIONS;
-  return isEnabled(crash, context) && <Button onClick={() => runAction(crash, context)}>{crash.barLabel(text, context)}</Button>;
+  if (!isEnabled(crash, context)) return null;
+  // The second click of a double click would reverse the first.
+  return <Button onClick={({ detail }) => detail < 2 && runAction(crash, context)}>{crash.barLabel(text, context)}</Button>;
 }
 
 function MenuButton({ node }: { readonly node: NodeId }): ReactNode {
