@@ -17,7 +17,7 @@ export function TaskLink(): ReactNode {
   const show = (): void => {
     const guide = document.getElementById(GUIDE_ID);
     guide?.focus({ preventScroll: true });
-    guide?.scrollIntoView();
+    guide?.scrollIntoView({ block: 'nearest' });
   };
   return (
     <p className={styles.taskLink}>
