@@ -193,13 +193,16 @@ test('Check and Run work in Firefox', async ({ baseURL }) => {
   }
 });
 
-test('the task gives way to the run when it plays', async ({ page }) => {
-  await page.goto('./#?screen=code');
-  const task = page.getByRole('region', { name: 'The task' });
-  await expect(task).toBeVisible();
-  await page
-    .getByRole('button', { name: /^Play\b/ })
-    .first()
-    .click();
-  await expect(task).toBeHidden();
-});
+for (const control of ['Play', 'Step', 'Back']) {
+  test(`the task survives a reload, and gives way to the run after ${control}`, async ({ page }) => {
+    const cluster = new ClusterPage(page);
+    await page.goto('./#leader-crash?step=116&screen=code');
+    await cluster.settled();
+    await page.reload();
+    await cluster.settled();
+    const task = page.getByRole('region', { name: 'The task' });
+    await expect(task).toBeVisible();
+    await page.getByRole('button').getByText(control, { exact: true }).click();
+    await expect(task).toBeHidden();
+  });
+}

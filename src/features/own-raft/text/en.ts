@@ -69,8 +69,8 @@ export const OWN_EN = {
     },
   },
   guide: {
-    summary: 'Write Raft, one stage at a time.',
-    read: 'Read the task',
+    summary: 'Write Raft, one stage at a time. Stage 1:',
+    read: 'Read the whole task',
     title: 'What each stage requires',
     goals: {
       1: 'Elect one leader, keep it with heartbeats, and elect another when it is isolated.',

@@ -67,8 +67,8 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     },
   },
   guide: {
-    summary: '分阶段实现 Raft。',
-    read: '阅读任务说明',
+    summary: '分阶段实现 Raft。第 1 阶段：',
+    read: '阅读完整任务',
     title: '各阶段的要求',
     goals: {
       1: '选出一个领导者，用心跳维持它，并在它被隔离时选出新的领导者。',

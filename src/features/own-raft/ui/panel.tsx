@@ -141,8 +141,9 @@ function useViews(): { readonly views: readonly Shown[]; readonly shown: Shown; 
   const { store } = useSession();
   useEffect(() => {
     if (wanted !== 'task') return undefined;
-    return store.subscribe(({ playing }, before) => {
-      if (playing && !before.playing) setShown('cluster');
+    return store.subscribe(({ playing, runId, cursor }, before) => {
+      const hasMoved = before.status === 'ready' && runId === before.runId && cursor !== before.cursor;
+      if (!before.playing && (playing || hasMoved)) setShown('cluster');
     });
   }, [store, wanted]);
   const views: Shown[] = isPaperVariant(selected) ? ['cluster'] : ['task', 'cluster'];

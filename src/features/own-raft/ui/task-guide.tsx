@@ -11,7 +11,7 @@ import { RuleList } from './rule-list.tsx';
 
 const GUIDE_ID = 'own-raft-task';
 
-/** In a narrow window the task is below the editor, so this line above the editor leads to it. */
+/** In a narrow window the task is below the editor, so these lines above the editor state the first goal and lead to the rest. */
 export function TaskLink(): ReactNode {
   const { guide: words } = useWords(OWN_WORDS).own;
   const show = (): void => {
@@ -21,7 +21,7 @@ export function TaskLink(): ReactNode {
   };
   return (
     <p className={styles.taskLink}>
-      {words.summary} <TextButton onClick={show}>{words.read}</TextButton>
+      {words.summary} {words.goals[1]} <TextButton onClick={show}>{words.read}</TextButton>
     </p>
   );
 }
