@@ -91,8 +91,9 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const hasBareTerms = geometry.foldedColumns > 0 || !geometry.showsCommands;
   const items = keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hasBareTerms, hidden, keepsUnsaved });
   const term = leaderOf(frame)?.term ?? 1;
-  // A slide may have no line for the key. It still says what folded cells show, if that fits beside the tally.
-  const hasCornerKey = isLast && keyTop === undefined && slide !== undefined && geometry.foldedColumns > 0 && items.includes('term');
+  // Logs without a line for the key still say what a bare number means, if that fits beside the tally.
+  const needsCornerKey = slide === undefined ? tallyLines > 0 && grid.axis.columns > 0 : geometry.foldedColumns > 0;
+  const hasCornerKey = isLast && keyTop === undefined && needsCornerKey && items.includes('term');
   const hasSpareLine = tallyLines > lines.length + Number(keyTop !== undefined);
   const isLoose = scale > 1 ? tallyLines > 1 && lines.length < 2 : slide !== undefined && hasSpareLine;
   const gap = isLoose ? BELOW_FOOT : 0;
@@ -107,7 +108,7 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
         </div>
       )}
       {hasCornerKey && (
-        <div className={styles.key} style={{ top: gap, right: besideTally + left }}>
+        <div className={styles.key} data-corner="" style={{ top: gap, right: besideTally + left }}>
           <LogKey items={['term']} term={term} width={width - 3 * left - widthOfLines(lines.slice(0, 1)) * scale} />
         </div>
       )}
