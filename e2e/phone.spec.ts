@@ -252,9 +252,42 @@ test('Help begins with buttons, and leads to the Legend, which explains the paus
   await expect(page.getByRole('tabpanel')).toContainText('paused the leader is waiting');
 });
 
-test('the programming lab leads to its task from the first screen', async ({ page }) => {
+test('Help leads to the Legend in a challenge', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./?lesson=challenges/20-two-nodes-down');
+  await expect(cluster.button('Hint')).toBeVisible();
+  await cluster.settled();
+  await page.keyboard.press('?');
+  await cluster.button('What the marks mean').tap();
+  await expect(page.getByRole('tabpanel').getByText('follower', { exact: true })).toBeInViewport();
+  // This challenge hides terms.
+  await expect(page.getByRole('tabpanel')).not.toContainText('shows its term');
+});
+
+for (const link of ['#figure-7', '#leader-crash?step=178']) {
+  test(`the logs of ${link} say that a bare number is a term`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.goto(`./${link}`);
+    await expect(page.getByRole('list', { name: 'Key to the logs' }).getByText('term')).toBeInViewport();
+  });
+}
+
+test('a double click on Crash in a node’s panel gives one command', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=178', 'remembered');
+  await cluster.node(1).tap();
+  await cluster.button('Details: Node 1').tap();
+  const panel = page.getByRole('tabpanel');
+  await panel.getByRole('button', { name: 'Crash', exact: true }).tap();
+  await panel.getByRole('button', { name: 'Restart', exact: true }).dispatchEvent('click', { detail: 2 });
+  await cluster.button('Undo').tap();
+  await expect(cluster.button('Undo')).toBeDisabled();
+});
+
+test('the programming lab states its first goal, and leads to the whole task', async ({ page }) => {
   await page.goto('./#?screen=code');
-  const link = page.getByRole('button', { name: 'Read the task' });
+  await expect(page.getByText('Stage 1: Elect one leader')).toBeInViewport();
+  const link = page.getByRole('button', { name: 'Read the whole task' });
   await expect(link).toBeInViewport();
   await link.tap();
   await expect(page.getByRole('region', { name: 'The task' }).getByRole('listitem').first()).toBeInViewport();

@@ -17,7 +17,7 @@ import { Cell } from '../stage/ring/flight/message-body.tsx';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
 import { Tally } from '../stage/tally/tally.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
-import { useHidesLogs, useStoryPicture } from '../state/stage-scene.ts';
+import { useHidesLogs, useStageScene, useStoryPicture } from '../state/stage-scene.ts';
 import { useMarks } from '../state/step.ts';
 import { useMessageRows } from './legend-messages.tsx';
 import styles from './legend-panel.module.css';
@@ -106,12 +106,13 @@ function useLogRows(): readonly ReactNode[] {
   const { legend } = text.layout;
   const [frame] = useShownFrame();
   const hasPauseSign = marksOf(useMarks(), 'tag').some(({ tone, window }) => tone === 'paused' && window === undefined);
+  const showsTerms = useStageScene(({ hidden }) => !hidden.includes('terms'));
 
   if (useLacksLogs()) return [];
   const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find((each) => each?.type === 'EntryNormal');
 
   return [
-    entry && (
+    showsTerms && entry && (
       <LegendRow key="entry" name={legend.entry} means={legend.entryMeans} size={CELL}>
         <Cell term={entry.term} text={cellText(text, entry)} x={0} y={0} width={CELL.width} />
       </LegendRow>

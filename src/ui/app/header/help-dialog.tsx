@@ -1,7 +1,7 @@
 /** The Help dialog: an introduction, a link to the manual, the keyboard map, and the version. */
 import type { ReactNode } from 'react';
 import { isEmbedded } from '#page/address.ts';
-import { LAB, useRoute } from '#page/route.ts';
+import { useRoute } from '#page/route.ts';
 import { ChangeKeys, Key } from '../../actions/keys/change-keys.tsx';
 import { setSingleKeys, useSingleKeys } from '../../actions/keys/single-keys.ts';
 import { type ActionId, SHORTCUT_GROUPS, SHORTCUTS } from '../../actions/shortcuts.ts';
@@ -13,7 +13,9 @@ import { OfflineLine } from '../../controls/notices/offline-status.tsx';
 import { releaseName } from '../../controls/notices/release-name.ts';
 import { useText } from '../../session-context.tsx';
 import { useIsTouchScreen } from '../../state/layout.ts';
+import { useStageScene } from '../../state/stage-scene.ts';
 import { openTab } from '../../tabs.ts';
+import { screenNamed } from '../screens/screen-list.ts';
 import { EntryPoints } from './entry-points.tsx';
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
@@ -59,10 +61,12 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Opens the Legend. Only the laboratory is sure to have that panel. */
+/** Opens the Legend, where the stage and its panels have the screen to themselves. */
 function LegendButton({ onOpen }: { readonly onOpen: () => void }): ReactNode {
   const { help } = useText().top;
-  if (useRoute().screen !== LAB.screen || isEmbedded()) return null;
+  const { showsRun, place } = screenNamed(useRoute().screen);
+  const isDeciding = useStageScene((scene) => scene.isDeciding);
+  if (!showsRun || place !== undefined || isDeciding || isEmbedded()) return null;
   const open = (): void => {
     onOpen();
     openTab('legend');
