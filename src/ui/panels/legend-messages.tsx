@@ -27,7 +27,8 @@ export function useMessageRows(isWanted: boolean): readonly ReactNode[] {
   if (!isWanted || flights.length === 0) return [];
   const hasDots = frame.nodes.length > FOCUS_ABOVE || frame.flights.length > CANVAS_ABOVE;
   const rows = new Map<string, ReactNode>();
-  for (const flight of [...flights.filter(hasLabel), ...flights]) {
+  const samples = [...flights.filter(hasLabel), ...flights].flatMap((flight) => samplesOf(flight, frame.manual !== undefined));
+  for (const flight of samples) {
     const content = contentOf(flight);
     const [name, means] = hasDots ? dotWords(flight, text) : tokenWords(flight, content.carries, text);
     if (rows.has(means)) continue;
@@ -48,6 +49,13 @@ export function useMessageRows(isWanted: boolean): readonly ReactNode[] {
   }
   const { colour, colourMeans } = text.ring.legend;
   return [...rows.values(), <LegendRow key="colour" name={colour} means={colourMeans} />];
+}
+
+/** A message that waits needs a row for its kind, and one for its dashed outline. Manual mode holds every message, and draws no dashes. */
+function samplesOf(flight: Flight, isManual: boolean): readonly Flight[] {
+  if (flight.status === 'flying' || flight.status === 'lost') return [flight];
+  const flying: Flight = { ...flight, status: 'flying' };
+  return isManual ? [flying] : [flying, flight];
 }
 
 function tokenWords({ message, status }: Flight, carries: string | undefined, text: Catalogue): Words {
