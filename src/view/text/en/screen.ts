@@ -67,6 +67,7 @@ export const SCREEN_EN = {
     backFromRule: { run: 'Back to my run', slide: 'Back to the slide', chapter: 'Back to the chapter' },
     hiddenRule: 'Which rule is needed?',
     backToLesson: 'Back to the lesson',
+    toLesson: 'To the lesson',
     present: 'Present',
     seed: 'Seed',
     anotherSeed: 'Random seed',

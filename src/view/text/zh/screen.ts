@@ -172,6 +172,7 @@ export const SCREEN_ZH: Screen = {
     backFromRule: { run: '回到我的运行', slide: '返回幻灯片', chapter: '返回本章' },
     hiddenRule: '这里需要什么规则？',
     backToLesson: '返回课程',
+    toLesson: '返回课程',
     present: '演示',
     seed: '种子',
     anotherSeed: '随机种子',
