@@ -125,7 +125,7 @@ export const REAL_LOG_EN = {
   proposedBy: (member: string) => `Proposed by ${member}`,
   noRoles: 'One member’s log does not record who was the leader or what the other members stored.',
   voted: (member: string, to: string, term: number) =>
-    member === to ? `In term ${term}, ${member} voted for itself.` : `In term ${term}, ${member} voted for ${to}.`,
+    member === to ? `In term ${term}, member ${member} voted for itself.` : `In term ${term}, member ${member} voted for ${to}.`,
   copyLink: 'Copy link',
   copied: 'The link contains the whole log.',
   notCopied: 'The browser did not allow copying.',

@@ -23,7 +23,7 @@ test('each entry is a frame that says what was asked of whom', async () => {
     'Entry 15, term 3: No-op: a new leader starts its term',
     'Entry 19, term 3: Add member 751b012b2918049e as a learner, http://127.0.0.1:32041. Proposed by n1',
   ]);
-  expect(votedOf(ETCD_WORDS.en.realLog, log, 13)).toBe('In term 3, n1 voted for n2.');
+  expect(votedOf(ETCD_WORDS.en.realLog, log, 13)).toBe('In term 3, member n1 voted for n2.');
   expect(votedOf(ETCD_WORDS.en.realLog, log, 0)).toBeUndefined();
   expect(termsOf(log.steps)).toEqual([
     { term: 1, from: 0, count: 3 },
