@@ -301,3 +301,40 @@ test('a link that opens a panel shows the ring above it, and no squeezed logs', 
   await expect(page.locator('g[data-link]')).toHaveCount(10);
   await expect(page.locator('[data-part="stage"]')).not.toContainText('awaits reply');
 });
+
+test('the Legend explains a message that waits in manual mode by its kind', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./?lesson=challenges/21-split-vote-by-hand');
+  await expect(cluster.button('Hint')).toBeVisible();
+  await cluster.settled();
+  await cluster.node(1).tap();
+  await cluster.button('Time out: Node 1').tap();
+  await page.keyboard.press('?');
+  await cluster.button('What the marks mean').tap();
+  await expect(page.getByRole('tabpanel')).toContainText('RequestVote requests a vote');
+  await expect(page.getByRole('tabpanel')).not.toContainText('held');
+});
+
+test('the way back to a lesson fits into the caption beside Start', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#?lesson=challenges/21-split-vote-by-hand');
+  await expect(cluster.button('Hint')).toBeVisible();
+  await cluster.settled();
+  await page.goto('./#figure-7');
+  await expect(cluster.button('Start')).toBeVisible();
+  const button = await cluster.button('To the lesson').boundingBox();
+  const stage = await page.locator('[data-part="stage"]').boundingBox();
+  expect(button.y + button.height).toBeLessThanOrEqual(stage.y);
+});
+
+test('a problem’s buttons in the programming lab scroll to the run and to the code', async ({ page }) => {
+  test.slow();
+  const cluster = new ClusterPage(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#?screen=code');
+  await cluster.button('Check').tap();
+  await cluster.button('Step to the mistake').tap({ timeout: 60_000 });
+  await expect(page.locator('[data-part="stage"]')).toBeInViewport({ ratio: 0.9 });
+  await cluster.button('Show in the code').tap();
+  await expect(page.locator('.cm-editor')).toBeInViewport({ ratio: 0.95 });
+});

@@ -82,6 +82,11 @@ export function ProblemCard({ verdict, frame, difference, line, isEdited }: Prob
   );
 }
 
+/** In a narrow window, the run stands below the card. */
+function revealRun(): void {
+  reveal(document.querySelector('[data-part="middle"]'));
+}
+
 function isEditorFocused(): boolean {
   return document.activeElement?.matches('[data-code-editor]') === true;
 }
@@ -102,7 +107,7 @@ function GoTo({ step, label }: { readonly step: number; readonly label: string }
   const session = useSession();
   const isThere = useSessionState(({ cursor }) => cursor === step);
   return (
-    <Button disabled={isThere} onClick={() => void session.runTo(step)}>
+    <Button disabled={isThere} onClick={() => void session.runTo(step).then(revealRun)}>
       {label}
     </Button>
   );

@@ -11,6 +11,7 @@ import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { Annotation, Compartment, EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef } from 'react';
+import { reveal } from '../offer-focus.ts';
 import styles from './code-editor.module.css';
 import { recallEditor, rememberEditor } from './editor-memory.ts';
 import { editorTheme } from './editor-theme.ts';
@@ -135,4 +136,5 @@ function moveCursor(view: EditorView, line: number, column: number): void {
   const anchor = Math.min(to, from + Math.max(0, column - 1));
   view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
   view.focus();
+  reveal(view.dom);
 }
