@@ -13,8 +13,10 @@ export async function readPlaces(): Promise<Places> {
   const read = (): Places => {
     const cutOff = [...document.querySelectorAll<SVGElement>('[data-link][data-across="true"]')];
     const places: Places = { sides: cutOff.flatMap(({ dataset }) => dataset.link.split('-').map(Number)) };
+    // A lecture prepares the pictures of other slides on an inert stage outside the window.
+    const isPrepared = (each: Element): boolean => each.closest('[inert]') !== null && each.getBoundingClientRect().right < 0;
     const all = (selector: string): HTMLElement[] =>
-      [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility());
+      [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility() && !isPrepared(each));
     for (const node of all('[data-mark="node"][data-node]')) {
       const { x, y, width, height } = node.firstElementChild.getBoundingClientRect();
       places[`node ${node.dataset.node}`] = [x + width / 2, y + height / 2];
