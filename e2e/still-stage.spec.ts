@@ -82,7 +82,7 @@ const PROJECTORS = [
   { width: 1280, height: 720 },
 ];
 
-for (const viewport of sampleOf(PROJECTORS, 2)) {
+for (const viewport of PROJECTORS) {
   test(`commands on a slide without logs do not move the ring at ${viewport.width} pixels`, async ({ page }) => {
     const cluster = new ClusterPage(page);
     await page.setViewportSize(viewport);
@@ -92,6 +92,8 @@ for (const viewport of sampleOf(PROJECTORS, 2)) {
     await expect(page.getByRole('grid')).toHaveCount(0);
     const inputs = ['2', 'k', 'ArrowRight', () => cluster.choose('client', 'Steady writes'), 'Shift+M', '3', 't'];
     expect(await movesDuring(page, inputs, /^(node|button (Write a value|Faults))/)).toEqual([]);
+    const startDrawing = () => cluster.choose('partition', 'Draw a partition');
+    expect(await movesDuring(page, [startDrawing, () => cluster.button('Partition').click()], /^node/)).toEqual([]);
     await cluster.button('Show the logs').click();
     await expect(page.getByRole('grid')).toBeVisible();
     await cluster.button('Back to the slide').click();
