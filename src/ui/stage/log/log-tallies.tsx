@@ -3,7 +3,7 @@
 import { type CSSProperties, type ReactNode, useContext } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, type History, leaderOf } from '#sim';
-import { hasFoot, type LogGeometry, type LogPlace, TALLY_LINE } from '#view/log';
+import { columnOf, hasFoot, type LogGeometry, type LogPlace, TALLY_LINE } from '#view/log';
 import { type RowPlan, TALLY, textWidth } from '#view/stage';
 import type { Mark, MarkOf } from '#view/step';
 import { lazy } from '../../controls/loading/lazy.ts';
@@ -92,7 +92,7 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   const items = keyItems({ ...props, nodes: frame.nodes, hasLabels: hasFoot(geometry), hasBareTerms, hidden, keepsUnsaved });
   const term = leaderOf(frame)?.term ?? 1;
   // Logs without a line for the key still say what a bare number means, if that fits beside the tally.
-  const needsCornerKey = slide === undefined ? tallyLines > 0 && grid.axis.columns > 0 : geometry.foldedColumns > 0;
+  const needsCornerKey = slide === undefined ? tallyLines > 0 && hasBareEntry(frame, grid) : geometry.foldedColumns > 0;
   const hasCornerKey = isLast && keyTop === undefined && needsCornerKey && items.includes('term');
   const hasSpareLine = tallyLines > lines.length + Number(keyTop !== undefined);
   const isLoose = scale > 1 ? tallyLines > 1 && lines.length < 2 : slide !== undefined && hasSpareLine;
@@ -119,6 +119,12 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
       )}
     </div>
   );
+}
+
+/** Returns true if some log begins among the columns that show only terms. Snapshots may cover all of those columns. */
+function hasBareEntry({ nodes }: Frame, { axis, geometry }: GridPlace): boolean {
+  const bareColumns = geometry.showsCommands ? geometry.foldedColumns : axis.columns;
+  return nodes.some(({ log }) => log.length > 0 && columnOf(axis, log.snapshot.index + 1) < bareColumns);
 }
 
 /** Returns the key's distance from the top of the tallies. Without a line of its own, it borrows their last line while that is free. */
