@@ -116,6 +116,7 @@ test('Firefox stays in full screen when progress is saved and when Esc closes a 
 
     xdotool('key', 'p');
     await expect.poll(state).toEqual({ isFullScreen: true, hasAsked: false });
+    await expect(presenter(page).slide).toBeVisible();
     const before = await progress();
     xdotool('key', 'Next');
     await expect.poll(progress).not.toBe(before);

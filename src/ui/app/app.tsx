@@ -6,6 +6,7 @@ import { CoveredRouteContext, currentRoute, LAB, type Route, useRoute } from '#p
 import type { Session } from '#session';
 import { ShortcutListener } from '../actions/keys/shortcut-listener.ts';
 import { useRuleLinks } from '../compare/rule-links.ts';
+import { EarlyKeys } from '../controls/early-keys.ts';
 import { loadRestSoon } from '../controls/loading/lazy.ts';
 import { reloadWhenStuck } from '../controls/loading/reload-when-stuck.ts';
 import type { FeatureScreen } from '../feature.ts';
@@ -71,7 +72,12 @@ function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode 
       footer={isOwnRun && <Transport />}
       aside={screen.place === 'beside-stage' ? body : undefined}
     >
-      {screen.place === 'whole-window' && body}
+      {screen.place === 'whole-window' && (
+        <>
+          <EarlyKeys />
+          {body}
+        </>
+      )}
       <ShortcutListener />
     </Workspace>
   );

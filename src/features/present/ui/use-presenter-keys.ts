@@ -1,6 +1,7 @@
 /** The keys of the presenting window. They come before the keys of the page, which go on for all that is not named here. */
 
-import { latinKey, useEscape, useScreenKeys } from '#ui/kit/keyboard.ts';
+import { useEffect } from 'react';
+import { latinKey, takeEarlyPresses, useEscape, useScreenKeys } from '#ui/kit/keyboard.ts';
 import { stopPresenting, toggleFullScreen } from '#ui/kit/screens.ts';
 import { actOfKey } from './presenter-acts.ts';
 import { coversSlide } from './story-road.ts';
@@ -26,4 +27,9 @@ export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
     if (event.shiftKey && key === 'f') return undefined;
     return ownKeys[key] && (event.repeat ? ignore : ownKeys[key]);
   }, REMOTE_KEYS);
+  useEffect(() => {
+    for (const act of takeEarlyPresses().map(actOfKey)) {
+      if (act !== undefined && act !== 'ignored') show.acts[act]();
+    }
+  }, [show]);
 }
