@@ -242,15 +242,15 @@ test('a challenge offers no command while it is loading', async ({ page }) => {
   await expect(cluster.button(/^Write/)).toBeVisible();
 });
 
-for (const [id, firstCommand] of [
-  ['20-two-nodes-down', 'Crash'],
-  ['21-split-vote-by-hand', 'Time out'],
+for (const [id, firstCommand, further] of [
+  ['20-two-nodes-down', 'Crash', 'More commands'],
+  ['21-split-vote-by-hand', 'Time out', 'No timer fires'],
 ]) {
   test(`on a phone, ${id} opens with its task and a way to act, and its picture stays whole and still`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     const player = await playerOf(page, id);
     await expect(player.area.getByRole('heading')).toHaveText([/Crash two followers|Make two candidates tie/]);
-    await expect(player.area).toContainText(`a node to see its commands, such as “${firstCommand}”`);
+    await expect(player.area).toContainText(`a node to see its commands, such as “${firstCommand}”. ${further}`);
     await expect(player.area).not.toContainText('Your commands');
     const stage = page.locator('[data-part="stage"]');
     const sizes = await stage.evaluateHandle((element) => {

@@ -35,7 +35,8 @@ function useHowToAct({ course, view }: ScenarioFile): string {
   const isManual = useSessionState(({ cursor }) => session.frame(cursor).manual !== undefined);
   const onNode = useIsTouchScreen() ? words.howToAct.tap : words.howToAct.click;
   if (view?.name === 'etcd') return words.howToAct.terminal;
-  if (isManual && allowsCommand(course, { type: 'timeout', node: 1 })) return onNode(network.menu.short.timeout);
-  if (allowsCommand(course, { type: 'crash', node: 1 })) return onNode(views.shortActs.crash);
+  if (isManual && allowsCommand(course, { type: 'timeout', node: 1 }))
+    return `${onNode(network.menu.short.timeout)} ${words.howToAct.manual}`;
+  if (allowsCommand(course, { type: 'crash', node: 1 })) return `${onNode(views.shortActs.crash)} ${words.howToAct.more}`;
   return course.may?.includes('conf-change') ? words.howToAct.members : words.howToAct.buttons;
 }

@@ -184,15 +184,17 @@ export const COURSE_EN = {
       : used === best
         ? 'Solved. No shorter solution is known.'
         : `Solved with ${used} commands. It can be done with ${best}.`,
-  /** Before a challenge's conclusion. */
   howToAct: {
-    tap: (example: string): string => `Tap a node to see its commands, such as “${example}”. More commands are below the picture.`,
-    click: (example: string): string => `Click a node to see its commands, such as “${example}”. More commands are below the picture.`,
+    tap: (example: string): string => `Tap a node to see its commands, such as “${example}”.`,
+    click: (example: string): string => `Click a node to see its commands, such as “${example}”.`,
+    more: 'More commands are below the picture.',
+    manual: 'No timer fires and no message arrives by itself.',
     buttons: 'Give commands with the buttons below the picture.',
     members: 'To change the members, choose Details → Nodes and options.',
     terminal: 'Type commands into the terminal of a node.',
   },
   pendingVotes: 'A vote is counted when it arrives.',
+  /** Before a challenge's conclusion. */
   solvedBriefly: 'Solved.',
   refused: (command: string) => `“${command}” is not allowed in this challenge. Undo it or start again.`,
   lost: (reason: string) => `This attempt is lost. ${reason}`,

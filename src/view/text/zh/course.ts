@@ -160,8 +160,10 @@ export const COURSE_ZH: Catalogue['course'] = {
         ? '挑战成功。目前没有已知的更短解法。'
         : `挑战成功，用了 ${used} 条命令。已知有只用 ${best} 条的解法。`,
   howToAct: {
-    tap: (example) => `轻点一个节点，即可看到它的命令，例如“${example}”。图的下方还有其他命令。`,
-    click: (example) => `点击一个节点，即可看到它的命令，例如“${example}”。图的下方还有其他命令。`,
+    tap: (example) => `轻点一个节点，即可看到它的命令，例如“${example}”。`,
+    click: (example) => `点击一个节点，即可看到它的命令，例如“${example}”。`,
+    more: '图的下方还有其他命令。',
+    manual: '计时器不会自行触发，消息也不会自行送达。',
     buttons: '请用图下方的按钮下达命令。',
     members: '要变更成员，请选择“详情 → 节点与选项”。',
     terminal: '请在节点的终端中输入命令。',
