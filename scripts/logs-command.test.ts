@@ -121,7 +121,7 @@ test('the page and the command give the same report', async () => {
   const records = (await analysis.quotes(places, 2)).map(({ record }) => record);
   const markdown = markdownOf(LOGS_WORDS.en, report, (place) => records[places.indexOf(place)]);
   expect(`${(await logs('--markdown', folder)).out}\n`).toBe(markdown);
-  expect(markdown).toContain('The partition cut off m2 with it.');
+  expect(markdown).toContain('The partition cut off m2 along with m1.');
   expect(markdown).toMatch(/\n {4}m1\.log:\d+ m1 stepped down to follower since quorum is not active\n/);
   expect(report.partitions).toMatchObject([{ members: ['m1', 'm2'] }]);
 });

@@ -1,20 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockOf, eventText, findingText, recordingOf, timelineDrawing } from '../view/index.ts';
-import { Analysis } from './analysis.ts';
+import { clockOf, findingText, timelineDrawing } from '../view/index.ts';
+import { example } from './examples.testkit.ts';
 import { durationRangeOf } from './precision.ts';
 
 const { en } = LOGS_WORDS;
-
-async function example(name) {
-  const analysis = new Analysis();
-  const blob = new Blob([readFileSync(new URL(`../examples/${name}.zip`, import.meta.url))]);
-  const report = await analysis.read([{ path: 'example.zip', blob }], '', Date.UTC(2027, 0) * 1_000, () => undefined);
-  const events = report.events.map((event) => eventText(en, event));
-  const steps = recordingOf(en, report, analysis.frames(0)).frames.map(({ told }) => told);
-  return { report, events, steps };
-}
 
 test('an election that is logged in whole seconds gives a range, in the finding, the events and the timeline', async () => {
   // The connections fail at 15:23:01.52, and the election's line says 15:23:02.

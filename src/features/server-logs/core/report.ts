@@ -13,6 +13,7 @@ import { between, latestAt } from './lists.ts';
 import { hasEarlierProcess, isStart, type Life } from './lives.ts';
 import type { Skipped } from './log-input.ts';
 import type { Member } from './members.ts';
+import { type Partition, partitionOf } from './partitions.ts';
 import { type DurationRange, durationRangeOf } from './precision.ts';
 import type { ReadLogs } from './reader.ts';
 import { type Replay, replayOf } from './replay/replay.ts';
@@ -62,15 +63,6 @@ export interface Leading {
   readonly isUnknown?: boolean | undefined;
   /** Present if the lines do not give the duration exactly. */
   readonly durationRange?: DurationRange | undefined;
-}
-
-/** Members that were on one side of a network partition. */
-export interface Partition {
-  readonly members: readonly string[];
-  readonly from: Micros;
-  readonly to: Micros;
-  /** If only one link failed, the member at its other end. */
-  readonly peer: string | undefined;
 }
 
 export interface Report {
@@ -165,21 +157,10 @@ export function reportOf(
     unexplained,
     commonEnd,
     leading: withSeparateLeaders(leadingOf(run, from, to), run, end.leaders),
-    partitions: findings.flatMap((finding) => partitionOf(finding, to)),
+    partitions: findings.flatMap((finding) => partitionOf(run, finding)),
     events: eventsOf(run, findings),
     replay: hasReplay ? replayOf(logged, findings) : undefined,
   };
-}
-
-function partitionOf({ code, from, onset = from, to, members, others = [], span }: Finding, end: Micros): readonly Partition[] {
-  const [first, second] = members.map(({ label }) => label);
-  if (first === undefined) return [];
-  if (code === 'member-cut-off') return [{ members: members.map(({ label }) => label), from: onset, to: to ?? end, peer: undefined }];
-  if (code === 'link-cut') return [{ members: [first], from: onset, to: to ?? end, peer: second }];
-  if (code !== 'leader-cut-off') return [];
-  // The others may have elected a new leader before the old one noticed.
-  const side = [first, ...others.map(({ label }) => label)];
-  return [{ members: side, from: Math.min(onset, to ?? onset), to: span === undefined ? end : from + span, peer: undefined }];
 }
 
 /** Each line once. */

@@ -226,6 +226,7 @@ export const SERVER_LOGS_EN = {
     'no-quorum': (who: string) => `The leader ${who} has not heard from a majority and steps down.`,
     follows: (who: string, other: string, term: number) => `${who} follows the leader ${other} in term ${term}.`,
     'lost-leader': (who: string) => `${who} has lost its leader.`,
+    'no-longer-leads': (who: string) => `${who} is no longer the leader.`,
     transfer: (who: string, other: string) => `${who} transfers its leadership to ${other}.`,
     members: (who: string) => `${who} applies a configuration.`,
     restored: (who: string) => `${who} receives a snapshot, since its log was too far behind.`,

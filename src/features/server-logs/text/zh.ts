@@ -204,6 +204,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     'no-quorum': (who) => `领导者 ${who} 未收到多数派的响应，因此退位。`,
     follows: (who, other, term) => `${who} 在任期 ${term} 中跟随领导者 ${other}。`,
     'lost-leader': (who) => `${who} 失去了领导者。`,
+    'no-longer-leads': (who) => `${who} 不再是领导者。`,
     transfer: (who, other) => `${who} 把领导权转移给 ${other}。`,
     members: (who) => `${who} 应用了一个配置。`,
     restored: (who) => `${who} 的日志落后太多，收到一个快照。`,

@@ -57,6 +57,7 @@ class Cast {
         // It says so itself, as "became leader".
         if (leader === member) return undefined;
         const change = () => ({ lead: this.#node(leader), term: fact.term });
+        if (leader === undefined && of(fact.was ?? '') === member) return step('no-longer-leads', change);
         return step(leader === undefined ? 'lost-leader' : 'follows', change, leader, this.#silentLeader(leader, fact.term));
       }
       case 'campaign':

@@ -234,7 +234,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'leader-cut-off': {
     says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
-      `The leader ${first} ${detail === 'test' ? 'was disconnected by the test at' : 'could not reach a majority from'} ${at}${after('; the new leader is ', second)}.${noWrites(outage)}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
+      `The leader ${first} ${detail === 'test' ? 'was disconnected by the test at' : 'could not reach a majority from'} ${at}${after('; the new leader is ', second)}.${noWrites(outage)}${others === '' ? '' : ` The partition cut off ${others} along with ${first}.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
     advice: ({ first, others, detail }) =>
       detail === 'test'
         ? 'The test does this on purpose.'
