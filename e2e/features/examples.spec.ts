@@ -27,5 +27,9 @@ test('an incident’s picture calls each member by its name alone', async ({ pag
   await page.getByText('Show step by step').first().click();
   const member = page.locator('[data-mark="node"][data-node="1"]');
   await expect(member.getByText(/^m?1$/)).toHaveText(['m1']);
-  await expect(page.getByText('m3 has 1 vote in term 5')).toBeVisible();
+  // The opening step is about m1, and a step shortly before it is about the candidate m5.
+  const tally = page.getByText(/^m\d has 1 vote in term/);
+  await expect(tally).toHaveCount(0);
+  await page.getByText('m5 requests a vote from m3 for term 4.').click();
+  await expect(tally).toHaveText(/^m5 has 1 vote in term 4/);
 });

@@ -4,7 +4,7 @@ import { TALLY_LINE, TALLY_SCALE } from '#view/log';
 import { type Box, widthOf } from '#view/stage';
 import { useSetup, useText } from '../../session-context.tsx';
 import { useStoryPicture } from '../../state/stage-scene.ts';
-import { useMarks, useStep } from '../../state/step.ts';
+import { useIsTimeRunning, useMarks, useStep } from '../../state/step.ts';
 import { useReportTallyLine } from '../../state/tally-line.ts';
 import { useStepCause } from '../ring/flight/step-cause.ts';
 import { LargeTallies, useRankedTallies, wordTallies } from './large-tallies.tsx';
@@ -21,9 +21,13 @@ export function TallyUnderRing({ box }: { readonly box: Box }): ReactNode {
   const isStory = useStoryPicture() !== undefined;
   const sender = useStepCause().cause?.message.from;
   // In a story's rows, votes stand beside their candidate, unless the name of its request has that place.
-  const tallies = useRankedTallies(step, useMarks()).filter(
+  const unplaced = useRankedTallies(step, useMarks()).filter(
     ({ node, majority }) => !(isStory && majority.of === 'votes' && node !== sender),
   );
+  // In an incident, another member often campaigns meanwhile. Its large tally would seem to belong to the paused step.
+  const isPausedIncident = !useIsTimeRunning() && logs !== undefined;
+  const involved = [...step.subject.nodes, step.event?.message?.from];
+  const tallies = isPausedIncident ? unplaced.filter(({ node }) => involved.includes(node)) : unplaced;
   useReportTallyLine();
   const width = widthOf(box);
   const scale = width >= MAGNIFIED_FROM ? TALLY_SCALE : 1;
