@@ -66,6 +66,14 @@ test('what is compacted is told once a row, and the gap between disks and commit
   await expect(page.getByRole('tabpanel', { name: /^Why/ })).toContainText(/entry 10/i);
 });
 
+test('beside a tally of copies, the question is about the counted entry', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=116', 'learn');
+  await expect(page.getByText(/1 copy of no-op/)).toBeVisible();
+  await cluster.button('Why not committed?').click();
+  await expect(page.getByRole('tabpanel', { name: /^Why/ })).toContainText('Why is entry 4 of term 2 not committed?');
+});
+
 test('the leader’s table shows a snapshot on its way, and lights the edge that an event took', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#follower-far-behind?step=374');

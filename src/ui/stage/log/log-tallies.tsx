@@ -101,7 +101,9 @@ function BandTallies(props: TalliesProps & { readonly hasQuestion: boolean; read
   return (
     <div className={styles.tallies} style={style}>
       <LargeTallies {...{ lines, frame, width, height, left, scale }} />
-      {hasQuestion && !playing && hasLink && !isCommitted && <WhyNotCommitted frame={frame} isShort={hasShortLink} />}
+      {hasQuestion && !playing && hasLink && !isCommitted && (
+        <WhyNotCommitted frame={frame} tally={lines[0]?.mark} isShort={hasShortLink} />
+      )}
       {keyTop !== undefined && (
         <div className={styles.key} style={{ top: keyTop, left }}>
           <LogKey items={items} term={term} width={width - left - (keyHeight > 0 ? (aside?.width ?? 0) : 0)} />

@@ -1,17 +1,24 @@
 /** Offers the question why an entry that is stored on a majority is not committed. */
 
 import type { ReactNode } from 'react';
-import { entryAt, type Frame, leaderOf } from '#sim';
+import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
 import { majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
-import { OUTCOMES } from '#view/step';
+import { type MarkOf, OUTCOMES } from '#view/step';
 import { TextButton } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
 import { askWhyNot, useHasKnownRules } from '../../state/asking.ts';
 import { hasChosenMarks, useFocus, useIsQuestionOpen } from '../../state/stage-scene.ts';
 import styles from './log-grid.module.css';
 
-export function WhyNotCommitted({ frame, isShort }: { readonly frame: Frame; readonly isShort: boolean }): ReactNode {
+interface WhyNotProps {
+  readonly frame: Frame;
+  /** The tally beside the question. If it counts the copies of an entry, the question is about that entry. */
+  readonly tally: MarkOf<'tally'> | undefined;
+  readonly isShort: boolean;
+}
+
+export function WhyNotCommitted({ frame, tally, isShort }: WhyNotProps): ReactNode {
   const isAsking = useIsQuestionOpen();
   const hasKnownRules = useHasKnownRules();
   const session = useSession();
@@ -23,8 +30,11 @@ export function WhyNotCommitted({ frame, isShort }: { readonly frame: Frame; rea
   // A crash can erase the commit index of the only node that knew it.
   while (commit < index && OUTCOMES.commitAt(session, commit + 1, frame.number) !== undefined) commit += 1;
   if (commit >= index || isAsking || isAtHarm || !hasKnownRules) return null;
-  const holder = leaderOf(frame) ?? frame.nodes.find((node) => entryAt(node.log, commit + 1) !== undefined);
-  const entry = holder === undefined ? undefined : entryAt(holder.log, commit + 1);
+  const counted = tally?.majority.of === 'copies' && tally.majority.index > commit ? tally : undefined;
+  const askedIndex = counted?.majority.index ?? commit + 1;
+  const leader = counted === undefined ? leaderOf(frame) : nodeOf(frame.nodes, counted.node);
+  const holder = leader ?? frame.nodes.find((node) => entryAt(node.log, askedIndex) !== undefined);
+  const entry = holder === undefined ? undefined : entryAt(holder.log, askedIndex);
   if (holder === undefined || entry === undefined) return null;
   return (
     <TextButton
