@@ -97,7 +97,7 @@ export const RING_EN = {
     replyDotMeans: 'is outlined',
     colour: 'colour',
     colourMeans: 'shows the term that a message carries',
-    entries: 'carries entries, and shows the last one',
+    entries: 'carries entries, and shows the last one, or only its term if it is narrow',
     commit: 'carries the commit index, but no entries',
     status: { lost: 'will not arrive', held: 'waits until it is released', waiting: 'waits until the node resumes' },
     cause: 'amber arrow',

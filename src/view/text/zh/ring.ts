@@ -89,7 +89,7 @@ export const RING_ZH: Catalogue['ring'] = {
     replyDotMeans: '为空心',
     colour: '颜色',
     colourMeans: '表示消息所带的任期',
-    entries: '携带条目，图中显示最后一条',
+    entries: '携带条目，图中显示最后一条；较窄时只显示该条目的任期',
     commit: '携带提交索引，不带条目',
     status: { lost: '不会到达', held: '等待放行', waiting: '等待节点恢复运行' },
     cause: '琥珀色箭头',
