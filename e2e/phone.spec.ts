@@ -338,3 +338,28 @@ test('a problem’s buttons in the programming lab scroll to the run and to the 
   await cluster.button('Show in the code').tap();
   await expect(page.locator('.cm-editor')).toBeInViewport({ ratio: 0.95 });
 });
+
+test('the second click on a node’s Crash does not select what lay under the bar', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#?lesson=challenges/20-two-nodes-down');
+  await expect(cluster.button('Hint')).toBeVisible();
+  await cluster.settled();
+  await cluster.tapNode(5);
+  await cluster.button('Crash: Node 5').dblclick();
+  await expect(cluster.node(5)).toHaveAccessibleName(/crashed/);
+  await expect(page.locator('[data-part="actions"]')).toHaveCount(0);
+});
+
+test('the inspector shows a message from its top after a node was scrolled', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await cluster.open('#leader-crash?step=116', 'learn');
+  await cluster.show('leader');
+  const body = page.getByRole('tabpanel').locator('> [tabindex="0"]');
+  await body.getByRole('button', { name: 'Node actions' }).evaluate((button) => button.scrollIntoView());
+  expect(await body.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  await page.keyboard.press('j');
+  await expect(body).toContainText('prevLogIndex');
+  expect(await body.evaluate(({ scrollTop }) => scrollTop)).toBe(0);
+});

@@ -109,6 +109,11 @@ function Inspector(): ReactNode {
     if (request !== null && document.activeElement === document.body && navigator.userActivation?.isActive)
       box.current?.focus({ preventScroll: true });
   }, [request]);
+  const selectedType = useSessionState(({ selection }) => selection?.type);
+  // Another kind of object has other contents, which are read from the top. Two nodes can be compared at the same place.
+  useEffect(() => {
+    if (tool === null && selectedType !== undefined) box.current?.scrollTo(0, 0);
+  }, [tool, selectedType]);
   return (
     <>
       {tool !== null && (

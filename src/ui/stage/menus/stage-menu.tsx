@@ -6,6 +6,7 @@ import type { Selection } from '#session';
 import { useAnchored } from '../../controls/anchored.ts';
 import { Button } from '../../controls/button.tsx';
 import { ContextMenu, type MenuItem } from '../../controls/context-menu.tsx';
+import { ignoreRepeatedClicks } from '../../controls/double-click.ts';
 import { Icon } from '../../controls/icon.tsx';
 import { useFrame, useText } from '../../session-context.tsx';
 import { useIsUprightPhone } from '../../state/layout.ts';
@@ -95,6 +96,7 @@ function Bar({ title, note, items, ends, on, origin, onMore, onClose }: ObjectMe
             onClose();
             // The keyboard continues from the object. After a click, the arrow keys keep stepping through the run.
             if (detail === 0) origin.focus();
+            else ignoreRepeatedClicks();
           }}
         >
           {barLabel}
