@@ -110,10 +110,8 @@ function Inspector(): ReactNode {
       box.current?.focus({ preventScroll: true });
   }, [request]);
   const selectedType = useSessionState(({ selection }) => selection?.type);
-  // Another kind of object has other contents, which are read from the top. Two nodes can be compared at the same place.
-  useEffect(() => {
-    if (tool === null && selectedType !== undefined) box.current?.scrollTo(0, 0);
-  }, [tool, selectedType]);
+  // Other contents begin at the top. Two objects of one kind keep the scroll position, so that they can be compared.
+  const contents = tool ?? (hasSelection ? selectedType : 'cluster');
   return (
     <>
       {tool !== null && (
@@ -125,7 +123,7 @@ function Inspector(): ReactNode {
         </div>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
-      <div key={tool ?? `${hasSelection}`} ref={box} className={styles.body} tabIndex={0}>
+      <div key={contents} ref={box} className={styles.body} tabIndex={0}>
         <PartBoundary>{tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <ClusterPanel />}</PartBoundary>
       </div>
     </>
