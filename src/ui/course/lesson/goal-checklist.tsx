@@ -27,7 +27,7 @@ export function GoalChecklist({ file, progress: { met, heldMicros } }: GoalCheck
     <ul className={styles.parts} aria-label={words.parts.label}>
       {items.map(({ key, text, isMet }) => (
         <li key={key} data-met={isMet}>
-          <Icon name={isMet ? 'check' : 'close'} size={16} />
+          <Icon name={isMet ? 'checked' : 'unchecked'} size={16} />
           <span className="hidden-text">{isMet ? words.parts.met : words.parts.unmet} </span>
           {text}
         </li>
