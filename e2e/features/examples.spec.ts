@@ -33,3 +33,11 @@ test('an incident’s picture calls each member by its name alone', async ({ pag
   await page.getByText('m5 requests a vote from m3 for term 4.').click();
   await expect(tally).toHaveText(/^m5 has 1 vote in term 4/);
 });
+
+test('a member’s files count entries, as their list and headline do', async ({ page }) => {
+  await page.goto('./#etcd-files');
+  await page.getByRole('link', { name: 'A restored member' }).click();
+  await expect(page.getByText('Entry 6/6')).toBeVisible();
+  await page.keyboard.press('Home');
+  await expect(page.getByText('Entry 1/6')).toBeVisible();
+});

@@ -106,6 +106,7 @@ function Screen({ session, files, log, from, choose }: ScreenProps): ReactNode {
         </>
       }
       timeline={<Timeline log={log} place={place} choose={choose} />}
+      position={`${words.entry} ${step.index}/${log.steps.at(-1)?.index}`}
       stage={
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
         <div className={`${styles.store} ${styles.entries}`} tabIndex={0}>

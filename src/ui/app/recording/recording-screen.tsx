@@ -43,6 +43,8 @@ interface RecordingScreenProps {
   /** What happens in the frame shown. */
   readonly caption: ReactNode;
   readonly timeline: ReactNode;
+  /** Stands beside the buttons, in place of the step's number. */
+  readonly position?: string;
   /** The column beside the stage. */
   readonly details: ReactNode;
   /** Both columns hold tables. They are equally wide, and on a phone as tall as their content. */
@@ -57,6 +59,7 @@ export function RecordingScreen({
   stage,
   caption,
   timeline,
+  position,
   details,
   hasTables = false,
 }: RecordingScreenProps): ReactNode {
@@ -71,7 +74,7 @@ export function RecordingScreen({
         {stage}
         <div className={styles.time}>
           {timeline}
-          <Position />
+          <Position label={position} />
         </div>
         <div className={styles.details}>{details}</div>
       </ScreenPage>
@@ -101,7 +104,7 @@ export function RecordingHead({ above, title, isTitleHidden, children }: Recordi
   );
 }
 
-function Position(): ReactNode {
+function Position({ label }: { readonly label: string | undefined }): ReactNode {
   const { transport } = useText().screen;
   const cursor = useSessionState((state) => state.cursor);
   const head = useSessionState((state) => state.head);
@@ -109,9 +112,7 @@ function Position(): ReactNode {
   return (
     <div className={styles.steps}>
       <Steps withEnds />
-      <span className="number">
-        {transport.step} {cursor}/{head}
-      </span>
+      <span className="number">{label ?? `${transport.step} ${cursor}/${head}`}</span>
     </div>
   );
 }
