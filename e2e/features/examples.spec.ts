@@ -32,6 +32,12 @@ test('an incident’s picture calls each member by its name alone', async ({ pag
   await expect(tally).toHaveCount(0);
   await page.getByText('m5 requests a vote from m3 for term 4.').click();
   await expect(tally).toHaveText(/^m5 has 1 vote in term 4/);
+  // The list renders only the events near the current one, so walk to the vote of m3 in term 6.
+  for (const event of ['m1 is a follower in term 3.', 'm4 starts an election.', 'm4 votes for itself.', 'm3 is a follower in term 6.']) {
+    await page.getByText(event).last().click();
+  }
+  await page.getByText('m5 is a follower in term 6.').click();
+  await expect(page.getByText(/^voted for /)).toHaveText(['voted for m4']);
 });
 
 test('a member’s files count entries, as their list and headline do', async ({ page }) => {

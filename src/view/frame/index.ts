@@ -4,7 +4,18 @@ export { causesOf, effectsOf, extendCausality, future, machineOf, past } from '.
 export type { Timing } from './election.ts';
 export { leadersOf, quorumLeft, supersedingTerm, timeoutMillis, timerLeft, timerMillis } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';
-export { isFigure2Message, messageKind, messageShape, namedType, roleOf, shownRole, TERM_SLOTS, termColour, termLook } from './looks.ts';
+export {
+  faceName,
+  isFigure2Message,
+  messageKind,
+  messageShape,
+  namedType,
+  roleOf,
+  shownRole,
+  TERM_SLOTS,
+  termColour,
+  termLook,
+} from './looks.ts';
 export type { Majority } from './majority.ts';
 export { majorityOf } from './majority.ts';
 export { messageLabel } from './message-label.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { Message, MessageType, Term } from '#raft';
-import { type NodeView, type Role, roleOf } from '#sim';
+import { type ClusterSetup, type NodeView, type Role, roleOf } from '#sim';
 
 export type { Role } from '#sim';
 export { roleOf } from '#sim';
@@ -84,4 +84,10 @@ export function shownRole(node: NodeView, leader: NodeView | undefined): Role {
   if (node.hasExited) return 'stopped';
   const role = roleOf(node);
   return role === 'follower' && leader?.conf.learners.includes(node.id) && !node.conf.voters.includes(node.id) ? 'learner' : role;
+}
+
+/** Returns the name on a node's face. Tallies refer to nodes by number, so a member's name stands there only if it ends in that number. */
+export function faceName({ logs }: ClusterSetup, id: number): string {
+  const member = logs?.members[id - 1] ?? '';
+  return member.replace(/^[a-z]/i, '') === `${id}` ? member : `${id}`;
 }

@@ -3,7 +3,7 @@
 import type { NodeId, Term } from '#raft';
 import { abortedTarget, hasMajority, lastIdOf, lastIndexOf, type NodeView, nodeOf, tickOf } from '#sim';
 import { quorumLeft } from '../../frame/election.ts';
-import { roleOf } from '../../frame/looks.ts';
+import { faceName, roleOf } from '../../frame/looks.ts';
 import { countVoters, type Majority, majorityOf, underChange } from '../../frame/majority.ts';
 import { waitsForDisk } from '../../frame/news.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
@@ -47,7 +47,7 @@ function abortMarks({ event }: MarkContext): readonly Mark[] {
  * Shows each node's vote beside it during an election in one of these terms. If there are several, each vote names its own.
  * A scene that points at the votes also has them at the log rows, whose last entries decide them.
  */
-function voteMarks({ frame, history, scene }: MarkContext, terms: ReadonlySet<Term>): readonly Mark[] {
+function voteMarks({ frame, history, scene, setup }: MarkContext, terms: ReadonlySet<Term>): readonly Mark[] {
   const concepts = ['votes'] as const;
   const isPointed = pointsAt(scene, 'votes');
   return frame.nodes.flatMap((node) => {
@@ -57,13 +57,13 @@ function voteMarks({ frame, history, scene }: MarkContext, terms: ReadonlySet<Te
       terms.size > 1 && term > 0 ? [words, marks.inTerm(term)] : [words];
     const denied = history.deniedBy(node);
     if (vote === 0 && denied !== undefined) {
-      const lines = (text: Catalogue): readonly string[] => withTerm(text.marks.denies(denied), text);
+      const lines = (text: Catalogue): readonly string[] => withTerm(text.marks.denies(faceName(setup, denied)), text);
       const options = { revealsAnswer: true, concepts };
       return isPointed ? tag(id, 'status', lines, { ...options, tone: 'bad' }) : note(id, (text) => lines(text).join(' '), options);
     }
     if (vote === 0) return isPointed ? tag(id, 'status', (text) => withTerm(text.marks.noVote, text), { concepts }) : [];
     const row = tag(id, 'status', (text) => withTerm(text.marks.votesFor(vote), text), { tone: 'good', concepts });
-    const words = (text: Catalogue): string => withTerm(text.screen.stage.votedFor(vote), text).join(' ');
+    const words = (text: Catalogue): string => withTerm(text.screen.stage.votedFor(faceName(setup, vote)), text).join(' ');
     const beside = note(id, words, { describe: row.describe, explain: ({ tips }) => tips.votedFor(vote, term), concepts });
     if (isPointed) return vote === id ? row : [row, beside];
     return vote === id || waitsForDisk(node) ? [] : beside;

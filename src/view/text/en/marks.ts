@@ -73,7 +73,7 @@ export const MARKS_EN = {
   inTerm: (term: number) => `in term ${term}`,
   was: (what: string) => `was ${what}`,
   noVote: 'no vote',
-  denies: (node: NodeId) => `denies ${node}`,
+  denies: (node: NodeId | string) => `denies ${node}`,
   terms: (first: number, sign: string, second: number) => `term ${first} ${sign} ${second}`,
   indexes: (first: number, sign: string, second: number) => `index ${first} ${sign} ${second}`,
   comparison: (candidate: NodeId, voter: NodeId, what: string) =>

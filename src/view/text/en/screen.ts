@@ -131,7 +131,7 @@ export const SCREEN_EN = {
     messageName: (type: string, from: NodeId, to: NodeId, status: string) =>
       `${type} from node ${from} to node ${to}${status === '' ? '' : `, ${status}`}`,
     commitOf: (commit: Index, last: Index) => `c${commit}/${last}`,
-    votedFor: (vote: NodeId) => `voted for ${vote}`,
+    votedFor: (vote: NodeId | string) => `voted for ${vote}`,
     messagesMany: (count: number) => `${count} messages in flight`,
   },
   status: {

@@ -1,13 +1,13 @@
 /** The text on a node: its number and its term. */
 import type { MouseEvent } from 'react';
 import type { NodeView } from '#sim';
-import type { Role } from '#view/frame';
+import { faceName, type Role } from '#view/frame';
 import type { Detail } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { FACE, fitsOnFace } from './face-sizes.ts';
 import styles from './node-mark.module.css';
-import { faceName, isTermUnknown } from './node-model.ts';
+import { isTermUnknown } from './node-model.ts';
 
 interface NodeFaceProps {
   readonly node: NodeView;

@@ -52,9 +52,3 @@ export function roleName({ screen }: Catalogue, setup: ClusterSetup, { node, rol
   const zone = setup.zones[node.id - 1];
   return zone ? `${state}, ${screen.zone(zone)}` : state;
 }
-
-/** Returns the name on a node's face. Tallies refer to nodes by number, so a member's name stands there only if it ends in that number. */
-export function faceName({ logs }: ClusterSetup, id: number): string {
-  const member = logs?.members[id - 1] ?? '';
-  return member.replace(/^[a-z]/i, '') === `${id}` ? member : `${id}`;
-}

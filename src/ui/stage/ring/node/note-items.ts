@@ -1,11 +1,11 @@
 /** Chooses what a node's badge and note say. Whatever the note leaves out is in the node's tooltip and in the Text view. */
 
 import { isThere } from '#sim';
-import type { Majority } from '#view/frame';
+import { faceName, type Majority } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import { type NoteItem, STRIP, stripLength, tallyNotes, tallyRow, unusualGoal } from '#view/stage';
 import type { MarkOf } from '#view/step';
-import { faceName, isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
+import { isTermUnknown, type NodeModel, type Wording } from './node-model.ts';
 
 /** The step's cause, if it is written at this node. */
 export type NodeCause = Extract<NoteItem, { readonly type: 'words' }>;
