@@ -168,7 +168,7 @@ export const COURSE_ZH: Catalogue['course'] = {
     members: '要变更成员，请选择“详情 → 节点与选项”。',
     terminal: '请在节点的终端中输入命令。',
   },
-  pendingVotes: '选票送达后才会计入。',
+  pendingVotes: '计票尚未包含仍在途中的选票。',
   solvedBriefly: '挑战成功。',
   refused: (command) => `本挑战不允许使用“${command}”。请撤销或重新开始。`,
   lost: (reason) => `这次尝试失败了。${reason}`,
