@@ -108,6 +108,18 @@ test.describe('a finger', () => {
     await transport(page).step.tap();
     await expect(page.getByRole('group', { name: 'Node 3' })).toHaveCount(0);
   });
+
+  test('learns what the triangle is from the cell that it points at', async ({ page }) => {
+    await new ClusterPage(page).open('#leader-crash?step=116', 'remembered');
+    const row = page.locator('[role="row"][data-of="3"]');
+    // Tips come right after the first picture.
+    await expect(async () => {
+      await row.getByRole('gridcell', { name: 'Entry 4, missing' }).tap();
+      await expect(tip(page)).toContainText('The triangle is the leader’s nextIndex', { timeout: 1_000 });
+    }).toPass();
+    await row.getByRole('gridcell', { name: 'Entry 3, missing' }).tap();
+    await expect(tip(page)).toHaveText('Entry 3, missing');
+  });
 });
 
 test('in a comparison, one tooltip describes the run under the pointer', async ({ page }) => {

@@ -31,6 +31,8 @@ interface CellProps {
   readonly outline: Tone | undefined;
   /** The term of the entry that the node has lost at this index. */
   readonly lostTerm: number | undefined;
+  /** The triangle of the leader's nextIndex points at the cell. A finger easily misses it, so the cell explains it too. */
+  readonly isNext: boolean;
   /** A broken property is about it. */
   readonly broken: boolean;
   readonly onSelect: (index: number, term: number) => void;
@@ -52,11 +54,13 @@ export const LogCellView = memo(
     isFolded,
     outline,
     lostTerm,
+    isNext,
     broken,
     onSelect,
   }: CellProps) {
-    const { marks } = useText();
+    const { marks, stage } = useText();
     const name = useCellName(cell, change, isSkipped, lostTerm);
+    const title = isNext ? `${name} · ${stage.log.isNext}` : name;
     if (cell.type !== 'entry') {
       return (
         <EmptyCell
@@ -64,7 +68,7 @@ export const LogCellView = memo(
           tabIndex={-1}
           aria-colindex={column}
           aria-label={name}
-          title={name}
+          title={title}
           data-broken={broken}
           data-folded={isFolded}
           data-subject={outline !== undefined}
@@ -87,7 +91,7 @@ export const LogCellView = memo(
         aria-colindex={column}
         aria-label={name}
         aria-selected={selected}
-        title={name}
+        title={title}
         data-state={cell.state}
         data-index={cell.index}
         data-broken={broken}
@@ -113,6 +117,7 @@ export const LogCellView = memo(
     a.isFolded === b.isFolded &&
     a.outline === b.outline &&
     a.lostTerm === b.lostTerm &&
+    a.isNext === b.isNext &&
     a.lit === b.lit &&
     a.broken === b.broken &&
     a.id === b.id &&

@@ -93,11 +93,12 @@ function Row(props: LogRowViewProps): ReactNode {
   );
 }
 
-function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewProps): ReactNode {
+function Cells({ gridId, row, grid, lit, marks, history, isBroken, hasRail }: LogRowViewProps): ReactNode {
   const text = useText();
   const { geometry } = grid;
   const outlines = new Map(marksOf(marks, 'cell').map(({ index, tone = 'subject' }) => [index, tone]));
   const lostTerms = new Map(marksOf(marks, 'lost')[0]?.entries.map(({ index, term }) => [index, term]));
+  const nextIndex = hasRail ? marksOf(marks, 'progress')[0]?.next : undefined;
   const session = useSession();
   const { node, members } = row;
   const chosen = useSessionState((state) => (state.selection?.type === 'entry' ? state.selection : undefined));
@@ -118,6 +119,7 @@ function Cells({ gridId, row, grid, lit, marks, history, isBroken }: LogRowViewP
         left={columnLeft(geometry, cell.column)}
         isFolded={isFolded(geometry, cell.column)}
         lostTerm={lostTerms.get(cell.index)}
+        isNext={cell.index === nextIndex}
         outline={outlines.get(cell.index)}
         label={labelOf(cell)}
         change={cell.type === 'entry' && cell.glyph === 'config' ? entryLabel(text, cell.entry, history, UNLIMITED) : undefined}

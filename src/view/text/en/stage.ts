@@ -44,6 +44,7 @@ export const STAGE_EN = {
     hole: (from: Index, to: Index) => `Entries ${from} to ${to} are compacted on all nodes`,
     compacted: (index: Index) => `Entry ${index}, compacted`,
     missing: (index: Index) => `Entry ${index}, missing`,
+    isNext: 'The triangle is the leader’s nextIndex, which is the next entry to send to this node.',
     lost: (index: Index, term: Term) => `Entry ${index}, missing: the entry of term ${term} was just deleted`,
     replaces: (term: Term) => `just replaced an entry of term ${term}`,
     earlier: (last: Index) => `… to ${last}`,

@@ -39,6 +39,7 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     hole: (from, to) => `条目 ${from} 到 ${to} 已在所有节点上压缩`,
     compacted: (index) => `条目 ${index}，已被压缩`,
     missing: (index) => `条目 ${index}，缺失`,
+    isNext: '三角形是 nextIndex，即领导者接下来要发给该节点的条目。',
     lost: (index, term) => `条目 ${index}，缺失：任期 ${term} 的条目刚被删除`,
     replaces: (term) => `刚覆盖了任期 ${term} 的条目`,
     earlier: (last) => `… 到 ${last}`,
