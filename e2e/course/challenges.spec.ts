@@ -277,6 +277,6 @@ test.describe('on a touch screen', () => {
     await expect(player.area.getByText('Why?')).toBeInViewport();
     await expect(page.locator('[data-part="tallies"]')).toHaveText(/Node 1 has.*Node 2 has/);
     await player.deliver([1, 4], [2, 3]);
-    await expect(player.area).toContainText('The tallies do not yet include the votes that are on their way.', SLOW);
+    await expect(player.area).toContainText('The tallies do not yet include the votes that are in flight.', SLOW);
   });
 });

@@ -193,7 +193,7 @@ export const COURSE_EN = {
     members: 'To change the members, choose Details → Nodes and options.',
     terminal: 'Type commands into the terminal of a node.',
   },
-  pendingVotes: 'The tallies do not yet include the votes that are on their way.',
+  pendingVotes: 'The tallies do not yet include the votes that are in flight.',
   /** Before a challenge's conclusion. */
   solvedBriefly: 'Solved.',
   refused: (command: string) => `“${command}” is not allowed in this challenge. Undo it or start again.`,
