@@ -31,7 +31,7 @@ interface CellProps {
   readonly outline: Tone | undefined;
   /** The term of the entry that the node has lost at this index. */
   readonly lostTerm: number | undefined;
-  /** The triangle of the leader's nextIndex points at the cell. A finger easily misses it, so the cell explains it too. */
+  /** The leader's nextIndex is at this cell. Its triangle is hard to tap, so the cell's tooltip explains it too. */
   readonly isNext: boolean;
   /** A broken property is about it. */
   readonly broken: boolean;
