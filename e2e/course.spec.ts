@@ -423,7 +423,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await cluster.faster(5);
   await expect(challenge).toContainText('Solved.', { timeout: 60_000 });
   await expect(challenge).toContainText('Your commands: 4 (best known: 3)');
-  await expect(parts.last()).toHaveText('Met: Held for 2.0 of 2 s (simulated)');
+  await expect(challenge.getByRole('heading', { name: /^Leave the cluster without a leader/ })).toBeInViewport();
 });
 
 test('a misconception has a short link, and leads to the chapter that explains it; Chinese speaks Chinese', async ({ browser }) => {

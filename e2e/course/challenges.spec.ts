@@ -242,15 +242,15 @@ test('a challenge offers no command while it is loading', async ({ page }) => {
   await expect(cluster.button(/^Write/)).toBeVisible();
 });
 
-for (const [id, firstCommand, further] of [
-  ['20-two-nodes-down', 'Crash', 'More commands'],
-  ['21-split-vote-by-hand', 'Time out', 'No timer fires'],
+for (const [id, firstCommand] of [
+  ['20-two-nodes-down', 'Crash'],
+  ['21-split-vote-by-hand', 'Time out'],
 ]) {
   test(`on a phone, ${id} opens with its task and a way to act, and its picture stays whole and still`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     const player = await playerOf(page, id);
     await expect(player.area.getByRole('heading')).toHaveText([/Crash two followers|Make two candidates tie/]);
-    await expect(player.area).toContainText(`a node to see its commands, such as “${firstCommand}”. ${further}`);
+    await expect(player.area).toContainText(`a node to see its commands, such as “${firstCommand}”.`);
     await expect(player.area).not.toContainText('Your commands');
     const stage = page.locator('[data-part="stage"]');
     const sizes = await stage.evaluateHandle((element) => {
@@ -262,6 +262,7 @@ for (const [id, firstCommand, further] of [
     await hurry(page);
     await HINTS[id][1](player);
     await expect(player.area).toContainText('Your commands', SLOW);
+    await expect(player.area.getByRole('heading', { name: /Crash two followers|Make two candidates tie/ })).toBeInViewport({ ratio: 1 });
     expect(await stage.boundingBox()).toEqual(before);
     expect(await sizes.evaluate((heights) => heights.size)).toBe(1);
   });
@@ -276,7 +277,11 @@ test.describe('on a touch screen', () => {
     await expect(player.area.getByRole('heading', { name: /^Node 2 becomes a candidate/ })).toBeInViewport({ ratio: 1 });
     await expect(player.area.getByText('Why?')).toBeInViewport();
     await expect(page.locator('[data-part="tallies"]')).toHaveText(/Node 1 has.*Node 2 has/);
-    await player.deliver([1, 4], [2, 3]);
+    await expect(player.area.getByText(/^Tap a message/)).toHaveCount(1);
+    await player.deliver([1, 4]);
+    await expect(player.area).toContainText('the two followers must vote for different candidates');
+    await expect(player.area).not.toContainText('Tap a message');
+    await player.deliver([2, 3]);
     await expect(player.area).toContainText('The tallies do not yet include the votes that are in flight.', SLOW);
   });
 });

@@ -32,10 +32,11 @@ export function Stage(parts: ViewsProps): ReactNode {
   const { brokenRules, change, algorithm, code } = useSetup();
   const paper = usePaper();
   useFollowScenes();
-  const { slide } = useStageScene();
+  const { slide, challengeRule } = useStageScene();
   const isEditingLogs = useIsEditingLogs() && name === 'logs';
-  // The banner names Figure 2, and would read as the caption of a slide or of another figure.
-  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || (slide === undefined && !isFigureView(name)));
+  // The banner names Figure 2, and would read as the caption of a slide or of another figure. A challenge's header has the name.
+  const isPlainStage = slide === undefined && challengeRule === null && !isFigureView(name);
+  const hasPaperBanner = algorithm === 'paper' && (code !== undefined || isPlainStage);
   return (
     <div
       {...useSceneAttributes()}

@@ -96,7 +96,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
             {isSolved && <span className={own.count}> {words.used(used, best)}</span>}
           </p>
         )}
-        {verdict === '' && <Guidance file={file} advice={advice} isHinted={isHinted} hasBegun={hasBegun} />}
+        {verdict === '' && <Guidance run={run} advice={advice} isHinted={isHinted} hasBegun={hasBegun} />}
         {isSolved && of.host?.closing === undefined && (
           <Next>
             {place !== undefined && <ContinueChapter place={place} />}
