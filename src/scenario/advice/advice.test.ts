@@ -113,7 +113,7 @@ test('every damaged line gets advice, and the file is valid once that advice is 
       refused += 1;
       expect(advice?.text.zh).toContain(advice?.lines[0] ?? expect.unreachable());
       expect(advice?.text.en).not.toMatch(/undefined|NaN/);
-      expect(problemsOf(fileWith(advice?.lines.join('; ') ?? ''))).toEqual([]);
+      for (const lines of [advice.lines, advice.otherLines ?? advice.lines]) expect(problemsOf(fileWith(lines.join('; ')))).toEqual([]);
     }
   });
   fc.assert(property, { seed: Number(process.env.FLOTILLA_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 400) });

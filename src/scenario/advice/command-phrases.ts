@@ -1,20 +1,39 @@
 /** The labels of the page's buttons, and other everyday ways to give a command, each with the step that does the same. */
+import { EXPRESSION_WORDS } from '../condition/names.ts';
 import type { StepContext } from './context.ts';
-import { followers, isRole, match, type Phrase, type Rewrite } from './phrases.ts';
+import { either, type Guess, reading, withNotes } from './guesses.ts';
+import { MESSAGE_PHRASES } from './message-phrases.ts';
+import { isOptionName } from './option-names.ts';
+import { followers, followersOf, inManualMode, isLeader, isRole, match, type Phrase, type Rewrite, type Slots } from './phrases.ts';
 
 const AT = '( (at|to|on|from|via|through))?';
 const WRITE = '(client )?(put|writes?|set|propose)( (a|the) (value|key)| value| key)?';
+
+/** A longer series of writes is left to the steady client. */
+const MOST_WRITES = 5;
+
+/** Returns undefined where the key is more likely a count, a time limit or a setting, as in "set latency 50ms". */
+function write(key: string, value: string | undefined, node: string, context: StepContext): string | undefined {
+  const isNamedWrite = /\b(?:put|writes?|propose)\b/i.test(context.typed) || context.writes.some((each) => each.key === key);
+  const isSetting = !isNamedWrite && (isOptionName(key) || EXPRESSION_WORDS.names.includes(key));
+  return isSetting || key === 'for' ? undefined : `put ${key} = ${value} at ${node}`;
+}
+
+const severalWrites: Rewrite = ([count, node = 'leader']) =>
+  Number(count) > MOST_WRITES
+    ? withNotes({ lines: ['write-every 20ms', `after ${20 * Number(count)}ms: write-every off`] }, 'steadyWrites')
+    : Array.from({ length: Number(count) }, (_, index) => `put x = ${index + 1} at ${node}`);
 
 const CLIENT: readonly Phrase[] = [
   ['(stop( the)?( steady)? writes|steady writes off)', 'write-every off'],
   ['(steady[ -]writes( on)?|writes?[ -]every)(( every)? <time>)?', ([time = '100ms']) => `write-every ${time}`],
   [`${WRITE}( (at|to|on) <node>)?`, ([node = 'leader']) => `put x = 1 at ${node}`],
+  [`${WRITE} <number> (more |new )?(values?|entr(y|ies)|keys?|writes?|commands?|times)(${AT} <node>)?`, severalWrites],
   [`${WRITE} <text> = <text> (at|to|on) all( nodes)?`, 'put $1 = $2 at leader'],
   [`${WRITE} (at|to|on) <node>:? <text> = <text>`, 'put $2 = $3 at $1'],
   [
     `${WRITE} <text>( ==?| to|,)? <text>(${AT} <node>)?`,
-    ([key = '', value, node = 'leader']) =>
-      value === 'at' ? `put ${key} = 1 at ${node}` : `put ${key.replace(/:$/, '')} = ${value} at ${node}`,
+    ([key = '', value, node = 'leader'], context) => write(key.replace(/:$/, ''), value === 'at' ? '1' : value, node, context),
   ],
   [
     `${WRITE} <text> = <any> at <node>`,
@@ -33,21 +52,28 @@ const CLIENT: readonly Phrase[] = [
 ];
 
 /** Repeats a command for several nodes. Followers go from the last to the first, because a crash renumbers those after it. */
-function forEach(verb: string): Rewrite {
-  return ([list = '']) => {
-    const nodes = list.split(' ');
-    const byPlace = nodes.filter((node) => node.startsWith('follower')).sort((a, b) => Number(b.slice(9, -1)) - Number(a.slice(9, -1)));
-    return [...byPlace, ...nodes.filter((node) => !byPlace.includes(node))].map((node) => `${verb} ${node}`);
-  };
+function repeated(verb: string, list: string): readonly string[] {
+  const nodes = list.split(' ');
+  const byPlace = nodes.filter((node) => node.startsWith('follower')).sort((a, b) => Number(b.slice(9, -1)) - Number(a.slice(9, -1)));
+  return [...byPlace, ...nodes.filter((node) => !byPlace.includes(node))].map((node) => `${verb} ${node}`);
 }
 
-/** A fault that lasts for a time. A role gets a name, so that the same node recovers. */
-function temporary(verb: string, undo: string): Rewrite {
-  return ([node = '', time]) => {
-    const name = isRole(node) ? 'chosen' : node;
-    return [...(isRole(node) ? [`let ${name} = ${node}`] : []), `${verb} ${name}`, `after ${time}: ${undo} ${name}`];
-  };
+function forEach(verb: string): Rewrite {
+  return ([list = '']) => repeated(verb, list);
 }
+
+/** Words such as "restore" and "bring back" undo whichever fault the node has. */
+const undoFault: Rewrite = ([node = ''], { crashed, paused, isolated }) => {
+  if (crashed.has(node)) return `restart ${node}`;
+  if (paused.has(node)) return `resume ${node}`;
+  return isolated.has(node) ? withNotes({ lines: ['heal'] }, 'heal') : undefined;
+};
+
+const crashSome: Rewrite = ([count], { nodes }) => {
+  const first = repeated('crash', nodes.slice(0, Number(count)).join(' '));
+  const spareLeader = Number(count) < nodes.length ? repeated('crash', followers(Number(count)).join(' ')) : [];
+  return either(reading('anyRole', first), reading('onlyFollowers', spareLeader));
+};
 
 function undoAll(verb: string, affected: ReadonlySet<string>): readonly string[] {
   return [...affected].some(isRole) ? [] : [...affected].map((node) => `${verb} ${node}`);
@@ -62,9 +88,9 @@ const NODES: readonly Phrase[] = [
   [`${RESTART}(${ALL})?`, (_, { crashed }) => undoAll('restart', crashed)],
   [`${RESTART}(${ALL}| .*followers)`, (_, { nodes }) => nodes.map((node) => `restart ${node}`), 'restartAll'],
   [`resume(${ALL})?`, (_, { paused }) => undoAll('resume', paused)],
-  [`${CRASH} <node> for <time>`, temporary('crash', 'restart')],
-  ['(pause|freeze) <node> for <time>', temporary('pause', 'resume')],
-  [`${CRASH} <number> nodes`, ([count], { nodes }) => nodes.slice(0, Number(count)).map((node) => `crash ${node}`)],
+  ['(recover|revive|restore|repair|rejoin|bring (back|up)|wake( up)?) <node>', undoFault],
+  [`${CRASH} <number> nodes`, crashSome],
+  ['stop <nodes>', ([list = '']) => either(reading('crash', repeated('crash', list)), reading('pause', repeated('pause', list)))],
   [`${CRASH} <node>`, 'crash $1'],
   [`${CRASH} <nodes>`, forEach('crash')],
   ['<node> (crash(es)?|dies|fails)', 'crash $1'],
@@ -75,7 +101,7 @@ const NODES: readonly Phrase[] = [
   ['(pause|freeze|suspend) <nodes>', forEach('pause')],
   ['(resume|unpause|unfreeze|wake( up)?) <nodes>', forEach('resume')],
   ['slow( down)?[ -](the )?disk( of| on| at)? <node>(( to| by)? <time>)?', ([node, time = '100ms']) => `flush-latency ${node} ${time}`],
-  ['(wipe|erase|lose|destroy)( the)?[ -]disk( of| on| at)? <node>', 'lose-disk $1'],
+  ['(wipe|erase|lose|destroy)( the)?[ -]disk( of| on| at)? <node>', 'lose-disk $1', 'lostDisk'],
 ];
 
 /** Starts the machine first, unless it exists. */
@@ -89,18 +115,21 @@ function join(change: 'add' | 'learner'): Rewrite {
 const election: Rewrite = ([list = 'follower'], { isManual }) =>
   list.split(' ').map((node) => `${isManual ? 'timeout' : 'campaign'} ${node}`);
 
+function campaignOrTransfer([node]: Slots, { isManual, typed }: StepContext): Guess {
+  const campaign = reading('campaign', `${isManual ? 'timeout' : 'campaign'} ${node}`);
+  const transfer = reading('transfer', `transfer-leader leader to ${node}`);
+  return /\belect/i.test(typed) ? either(campaign, transfer) : either(transfer, campaign);
+}
+
 const RAFT: readonly Phrase[] = [
+  ['elect <node>( as)?( the)?( leader)?', campaignOrTransfer],
   ['(time[ -]?out|campaign|elect|((trigger|start|force)( an?)? )?election( timeout)?)(( at| on| of| for)? <nodes>)?', election, 'timeout'],
   ['<node> (times? ?out|campaigns|starts an election)', election, 'timeout'],
-  [
-    '(send( a)? )?heartbeats?(( from| at)? <node>)?',
-    ([node = 'leader'], { isManual }) => [...(isManual ? [] : ['manual on']), `timeout ${node}`],
-    'manual',
-  ],
+  ['(send( a)? )?heartbeats?(( from| at)? <node>)?', ([node = 'leader'], context) => inManualMode(`timeout ${node}`, context), 'heartbeat'],
   ['(transfer|move)([ _-](the )?leader(ship)?)?( to| here)? <node>', 'transfer-leader leader to $1'],
   ['(transfer|move)([ _-](the )?leader(ship)?)?( from)? <node>( to| ->)? <node>', 'transfer-leader $1 to $2'],
   ['transfer[ -]leader(ship)?( here)?', 'transfer-leader leader to follower'],
-  ['make <node>( the)? leader', 'transfer-leader leader to $1'],
+  ['make <node>( the)? leader', campaignOrTransfer],
   ['((take( a)?[ -])?snapshot|compact(( the)? log)?)(( at| on| of)? <node>)?', ([node = 'leader']) => `snapshot ${node}`],
   ['add( as)?( a)?[ -]learner( <node>)?', join('learner'), 'join'],
   ['add( a node| <node>) as( a)? learner', join('learner'), 'join'],
@@ -115,7 +144,8 @@ const RAFT: readonly Phrase[] = [
   ['conf[ -]change <any>', 'conf-change at leader $1'],
 ];
 
-function groups(text: string, context: StepContext): string | undefined {
+/** Returns the sides of a partition, each as a list of nodes or `rest`. */
+function sidesOf(text: string, context: StepContext): readonly string[] | undefined {
   const rest = '(the )?(rest|others?( nodes)?|every(one|body)( else)?|all( others)?)';
   const separator = [
     / ?(?:[|/;]|<->|\b(?:from|vs|versus|against)\b) ?/,
@@ -125,8 +155,30 @@ function groups(text: string, context: StepContext): string | undefined {
   ];
   const parts = separator.map((each) => text.split(each)).find(({ length }) => length > 1) ?? [text];
   const sides = parts.map((part) => (match(rest, part, context) ? 'rest' : match('<nodes>', part, context)?.[0]));
-  return sides.includes(undefined) ? undefined : `partition ${[...sides, ...(sides.length === 1 ? ['rest'] : [])].join(' | ')}`;
+  return sides.every((side) => side !== undefined) ? sides : undefined;
 }
+
+const partition: Rewrite = ([text = ''], context) => {
+  const sides = sidesOf(text, context);
+  if (sides === undefined) return undefined;
+  const [first = '', second = 'rest'] = sides;
+  const command = `partition ${[first, second, ...sides.slice(2)].join(' | ')}`;
+  const named = sides.flatMap((side) => side.split(' '));
+  if (second === 'rest' || named.includes('rest')) {
+    const mayMeanEach = /\b(?:isolate|cut off)\b/i.test(context.typed) && first.includes(' ') && sides.length <= 2;
+    return mayMeanEach ? either(reading('oneGroup', command), reading('eachAlone', repeated('isolate', first))) : command;
+  }
+  if (named.length >= context.nodes.length) return command;
+  const cuts = sides.length === 2 ? first.split(' ').flatMap((one) => second.split(' ').map((other) => `cut ${one} <-> ${other}`)) : [];
+  const [between, groups] = [reading('onlyBetween', cuts), reading('othersAlone', command)];
+  return named.length === 2 ? either(between, groups) : either(groups, between);
+};
+
+const slowNode: Rewrite = ([node = '', time = '50ms'], context) => {
+  const peers = isLeader(node, context) ? followersOf(node, context) : ['leader'];
+  const links = peers.map((peer) => `link ${node} <-> ${peer} latency ${time}`);
+  return either(reading('slowLinks', links), reading('slowDisk', `flush-latency ${node} ${time}`));
+};
 
 const withLeader = (count: number): string => `partition ${['leader', ...followers(Math.max(0, count - 1))].join(' ')} | rest`;
 const LINK = '( the)?( link| both directions)?( between)? <node>( (and|from|<->|-) |,? |-)<node>';
@@ -134,27 +186,19 @@ const ONE_WAY = '( the)?( link)?( from)? <node> (to|->|>) <node>';
 const HEAL = '(heal|reconnect|connect|rejoin|restore|repair|unisolate|unpartition|uncut)';
 
 const NETWORK: readonly Phrase[] = [
-  ['isolate <node> for <time>', ([node, time]) => [`isolate ${node}`, `after ${time}: heal`], 'heal'],
   ['(isolate|disconnect|cut( off)?) <node>( off)?( from (the )?(rest|others|cluster|all|everyone))?', 'isolate $1'],
   [`(cut|disconnect|break|block)${ONE_WAY}`, 'cut $1 -> $2'],
   [`(cut|disconnect|break|block)${LINK}`, 'cut $1 <-> $2'],
   ['cut <node> <-> (all|rest|others)', 'isolate $1'],
   ['cut <node> -> (all|rest|followers)', ([node = ''], context) => followersOf(node, context).map((to) => `cut ${node} -> ${to}`)],
   ['cut (all|rest|followers) -> <node>', ([node = ''], context) => followersOf(node, context).map((from) => `cut ${from} -> ${node}`)],
-  ['partition <any> for <time>', ([text = '', time], context) => [groups(text, context) ?? '', `after ${time}: heal`], 'heal'],
-  [
-    'slow( down)? <node>(( by)? <time>)?',
-    ([node, time = '50ms']) => `link ${node} <-> ${node === 'leader' ? 'follower' : 'leader'} latency ${time}`,
-  ],
+  ['(slow( down)?|delay) <node>(( by)? <time>)?', slowNode],
   ['isolate <node> from <node>', 'cut $1 <-> $2'],
   ['((partition|put) )?(the )?leader in(to)? (the |a )?minority', (_, { nodes }) => withLeader(Math.floor((nodes.length - 1) / 2))],
   ['((partition|put) )?(the )?leader in(to)? (the |a )?majority', (_, { nodes }) => withLeader(Math.floor(nodes.length / 2) + 1)],
   ['bridge', (_, { nodes }) => `partition ${nodes.slice(0, nodes.length / 2 + 1).join(' ')} | ${nodes.slice(nodes.length / 2).join(' ')}`],
   ['draw a partition|partition groups', 'partition 1 2 | rest'],
-  [
-    '(partition|split|separate|isolate|cut off)( the)?( network| cluster)?( into)?( groups)? <any>',
-    ([text = ''], context) => groups(text, context),
-  ],
+  ['(partition|split|separate|isolate|cut off)( the)?( network| cluster)?( into)?( groups)? <any>', partition],
   [`${HEAL}( the)?([ -](all( links)?|everything|network|partition|cluster))?`, 'heal'],
   [`${HEAL} <node>`, 'heal', 'heal'],
   [`${HEAL}${ONE_WAY}`, 'heal $1 -> $2'],
@@ -167,73 +211,6 @@ const NETWORK: readonly Phrase[] = [
   ['((switch to|enter|choose|mode:?) )?manual( mode)?:?( on)?', 'manual on'],
   ['((switch to|choose|mode:?) )?(timed|auto(matic)?)( mode)?( on)?|manual mode off', 'manual off'],
   ['hold( all)?( messages)?', 'hold-all on'],
-];
-
-/** Guesses the ends of a link that the line leaves out. Requests usually come from the leader, and replies go to it. */
-function endsOf(type: string, from: string | undefined, to: string | undefined): string {
-  if (from === undefined && to === undefined) return '';
-  // Any node can take part in an election, so a neighbour serves as the other end.
-  if (type.includes('Vote')) return ` ${from ?? `next(${to})`} -> ${to ?? `next(${from})`}`;
-  const [sender, receiver] = /reply|Resp/.test(type) ? ['follower', 'leader'] : ['leader', 'follower'];
-  return ` ${from ?? sender} -> ${to ?? receiver}`;
-}
-
-const ENDS = '( (messages?|rpcs?))?(( from)? <node>)??( (to|->|for) <node>)?';
-
-function isLeader(node: string, { leaderNames }: StepContext): boolean {
-  return node === 'leader' || leaderNames.includes(node);
-}
-
-/** Is empty unless the node is a leader. */
-function followersOf(node: string, context: StepContext): readonly string[] {
-  return isLeader(node, context) ? followers(context.nodes.length - 1 - context.crashed.size) : [];
-}
-
-function messagePhrases(verb: string): readonly Phrase[] {
-  const word = verb === 'drop' ? '(drop|lose)' : verb;
-  const step: Rewrite = ([type = '', from, to, time = '50ms']) =>
-    `${verb} ${type}${endsOf(type, from, to)}${verb === 'delay' ? ` by ${time}` : ''}`;
-  const toFollowers: Rewrite = ([type, from = 'leader'], context) =>
-    followersOf(from, context).flatMap((to) => step([type, from, to], context) ?? []);
-  const start = `${word}( (the|an?|one))?( next| first)?`;
-  const end = verb === 'delay' ? '(( by| for)? <time>)?' : '';
-  const note = verb === 'drop' || verb === 'hold' ? 'oneMessage' : undefined;
-  return [
-    [`${word}( all)? <type>(( from)? <node>)? (to|->) (all( followers)?|followers|everyone|rest|\\*)`, toFollowers, note],
-    [`${start} <type> <node> <node>${end}`, step, note],
-    [
-      `${start} <type> <node> -> <nodes>`,
-      ([type, from, list = ''], context) => list.split(' ').flatMap((to) => step([type, from, to], context) ?? []),
-      note,
-    ],
-    [`${start} <type>${ENDS}${end}`, step, note],
-    [`${start}(?= .*(to|from|->) )${ENDS}${end}`, (slots, context) => step(['AppendEntries', ...slots], context), note],
-  ];
-}
-
-function filter(verb: string): Rewrite {
-  return ([type = '', from, to], context) => {
-    // Only a leader sends its requests or receives their replies, so naming only that end means every link.
-    const [leader = 'leader', follower] = /reply|Resp/.test(type) ? [to, from] : [from, to];
-    const isBroadcast = follower === undefined && isLeader(leader, context);
-    if (!isBroadcast && type.includes('Vote') && (from === undefined || to === undefined)) return undefined;
-    return isBroadcast ? `filter-all ${verb} ${type}` : `filter${endsOf(type, from, to)} ${verb} ${type}`;
-  };
-}
-
-function inManualMode(command: string): Rewrite {
-  return (_, { isManual }) => (isManual ? command : ['manual on', command, 'manual off']);
-}
-
-const MESSAGES: readonly Phrase[] = [
-  ['deliver[ -](all|everything)( messages)?', inManualMode('deliver-all')],
-  ['deliver (all|every) <type>', 'deliver $1', 'repeat'],
-  ['drop[ -](all|everything)( messages)?', inManualMode('drop-all')],
-  ['drop (all messages|messages|all)( from)? <node> (to|->) <node>', 'cut $1 -> $2'],
-  [`(drop[ -](all|every|by type)|block|filter( drop)?) <type>${ENDS}`, filter('drop'), 'filter'],
-  [`hold[ -](all|every) <type>${ENDS}`, filter('hold'), 'filter'],
-  ['filter <node> -> <node>( drop)? <type>', 'filter $1 -> $2 drop $3', 'filter'],
-  ...['drop', 'deliver', 'hold', 'release', 'duplicate', 'delay'].flatMap(messagePhrases),
 ];
 
 const STEPS: readonly Phrase[] = [
@@ -249,7 +226,7 @@ const STEPS: readonly Phrase[] = [
       return isDefinition ? `let ${isRole(name) ? 'chosen' : name.toLowerCase().replace(/\W/g, '_')} = ${node}` : undefined;
     },
   ],
-  ['<text> = <text>( (at|on) <node>)?', ([key, value, node = 'leader']) => `put ${key} = ${value} at ${node}`],
+  ['<text> = <text>( (at|on) <node>)?', ([key = '', value, node = 'leader'], context) => write(key, value, node, context)],
 ];
 
-export const COMMAND_PHRASES: readonly Phrase[] = [...MESSAGES, ...NODES, ...RAFT, ...NETWORK, ...CLIENT, ...STEPS];
+export const COMMAND_PHRASES: readonly Phrase[] = [...MESSAGE_PHRASES, ...NODES, ...RAFT, ...NETWORK, ...CLIENT, ...STEPS];

@@ -1,6 +1,8 @@
 /** Everyday ways to state a condition, each with the condition that means the same in a file. */
 import { ROLES } from '#sim';
+import { EXPRESSION_LENGTH } from '../condition/expression.ts';
 import type { StepContext } from './context.ts';
+import { either, type Guess, reading, withNotes } from './guesses.ts';
 import { match, type Phrase, type Rewrite } from './phrases.ts';
 
 const IS = '( (is|are|becomes?|stays?|remains?|to be|==?))?( still| now)?';
@@ -8,6 +10,11 @@ const IS_NOT = "( (is not|isn't|is no longer|not|!=))";
 const ALL = '(all( the)?( running)?( \\w+)??( nodes| servers)?|every(one|body|where| node)|any( node)?|each node)';
 const ON = '( (on|at|in|from|to|by))';
 const KEY = '((the )?(value|key|write|put|read|get)( of)? )?<text>';
+
+/** "All followers" and "any node" match `ALL` too, but mean something else. */
+function isAllNodes(place: string, context: StepContext): boolean {
+  return match(ALL, place, context) !== undefined && !/\b(?:followers|any)\b/.test(place);
+}
 
 const noneOf: Rewrite = ([list = ''], context) => {
   const nodes = match('<nodes>', list.replace(/ (?:not|nor|or)\b/g, ''), context)?.[0]?.split(' ');
@@ -18,12 +25,14 @@ const LEADERS: readonly Phrase[] = [
   ['(there is )?(no|not( an?)?|zero) leaders?( is)?( elected| exists)?|leader( is| ==?) (none|nobody)', 'no leader'],
   ['(no|not) established( leader)?', 'establishedTerm == 0'],
   [
-    'no (new leader|(new )?election|leader change)|(the )?same leader|leader( is)? unchanged',
-    (_, { leaderNames }) => leaderNames.slice(-1).map((name) => `leader ${name}`),
+    'no (new leader|(new )?elections?|leader change)|(the )?same leader|leader( is)? unchanged',
+    (_, { leaderNames, typed }) =>
+      withNotes({ lines: leaderNames.slice(-1).map((name) => `leader ${name}`) }, /election/i.test(typed) ? 'earlier' : undefined),
   ],
   [
     '(an? )?(new|another|different) leader( is)?( elected| established)?|leader change[sd]',
-    (_, { leaderNames }) => `established${leaderNames.length > 0 ? ` not ${leaderNames.at(-1)}` : ''}`,
+    (_, { leaderNames }) =>
+      leaderNames.length > 0 ? `established not ${leaderNames.at(-1)}` : withNotes({ lines: ['established'] }, 'anyLeader'),
   ],
   ['(there is )?(an? |the )?(leader( is)? )?(elected|established|stable|ready)( leader)?', 'established'],
   ['(there is )?(an? |the )?leader( exists)?', 'leader'],
@@ -84,6 +93,25 @@ const COMPARISONS: Readonly<Record<string, string>> = {
   '<': '( is)? (<|below|(less|lower) than)',
 };
 
+/** Compares a field of every node of `place`. As in `value … on all`, "all" leaves out the nodes that are down. */
+function comparisonOn(place: string, comparison: string, context: StepContext): readonly string[] {
+  const isAll = isAllNodes(place, context);
+  const nodes = isAll ? context.nodes : match('<nodes>', place, context)?.[0]?.split(' ');
+  if (nodes === undefined) return [];
+  const skipsDown = isAll && context.crashed.size > 0;
+  const compare = (node: string): string => `nodes[${node}].${comparison}`;
+  const conditions = nodes.map((node) => (skipsDown ? `(not nodes[${node}].up or ${compare(node)})` : compare(node)));
+  const joined = conditions.join(' and ');
+  return joined.length <= EXPRESSION_LENGTH ? [joined] : conditions;
+}
+
+/** Without a sign, `term 2` means that the term has been reached, but an author may well mean exactly that term. */
+const inOrPastTerm: Rewrite = ([term, place = ''], context) =>
+  either(
+    reading('exactly', comparisonOn(place, `term == ${term}`, context)),
+    reading('atLeast', comparisonOn(place, `term >= ${term}`, context)),
+  );
+
 const NUMBERS: readonly Phrase[] = [
   [
     'log( of| on)? <node> (==?|equals|matches)( log( of| on)?)? <node>',
@@ -92,25 +120,35 @@ const NUMBERS: readonly Phrase[] = [
   ['(entry|index) <number>( is)? committed', 'committed $1'],
   ['(not|no) committed <number>', 'commit < $1'],
   ['(entry|index) <number>( is)? not committed', 'commit < $1'],
-  ['committed <number> on <node>', 'nodes[$2].commit >= $1'],
-  ['applied <number> on <node>', 'nodes[$2].applied >= $1'],
-  [`committed <number> on ${ALL}`, ([index], { nodes }) => nodes.map((node) => `nodes[${node}].commit >= ${index}`).join(' and ')],
+  ['committed <number> on <any>', ([index, place = ''], context) => comparisonOn(place, `commit >= ${index}`, context)],
+  ['applied <number> on <any>', ([index, place = ''], context) => comparisonOn(place, `applied >= ${index}`, context)],
+  ['term <number> (on|at) <any>', inOrPastTerm],
   ...Object.entries(COUNTERS).flatMap(([field, name]) =>
     Object.entries(COMPARISONS).flatMap(([sign, words]): Phrase[] => [
       [`(the )?${name}${words} <text>`, `${field} ${sign} $1`],
       [`(the )?${name} (of|on|at) <node>${words} (the )?${name} (of|on|at) <node>`, `nodes[$1].${field} ${sign} nodes[$2].${field}`],
       [`(the )?${name} (of|on|at) <node>${words} <text>`, `nodes[$1].${field} ${sign} $2`],
-      [`(the )?${name}${words} <text> (on|at) <node>`, `nodes[$2].${field} ${sign} $1`],
+      [
+        `(the )?${name}${words} <text> (on|at) <any>`,
+        ([value, place = ''], context) => comparisonOn(place, `${field} ${sign} ${value}`, context),
+      ],
       [`<node>('s| has| is in| in)?[ .]${name}${words} <text>`, `nodes[$1].${field} ${sign} $2`],
+      [
+        `<any> (has|have|is in|are in) ${name}${words} <text>`,
+        ([place = '', value], context) => comparisonOn(place, `${field} ${sign} ${value}`, context),
+      ],
     ]),
   ),
 ];
 
 /** Returns one `value` condition for each node of `place`. */
-function valueOn(key: string | undefined, value: string | undefined, place: string, context: StepContext): readonly string[] {
-  const nodes = match(ALL, place, context) ? 'all' : match('<nodes>', place, context)?.[0];
+function valueOn(key: string | undefined, value: string | undefined, place: string, context: StepContext): Guess {
   const written = /^(?:none|null|nil|empty|absent|missing|unset|undefined|deleted)$/.test(value ?? '') ? 'nothing' : value;
-  return nodes?.split(' ').map((node) => `value ${key} = ${written} on ${node}`) ?? [];
+  const on = (node: string): string => `value ${key} = ${written} on ${node}`;
+  if (/^any\b/.test(place)) return written === 'nothing' ? { lines: [on('all')] } : withNotes({ lines: [on('leader')] }, 'leaderFirst');
+  if (!isAllNodes(place, context)) return { lines: match('<nodes>', place, context)?.[0]?.split(' ').map(on) ?? [] };
+  const mayExcludeSome = /\ball (?:the )?(?!the |running\b|nodes\b|servers\b)\w/.test(place);
+  return withNotes({ lines: [on('all')] }, mayExcludeSome ? 'allRunning' : undefined);
 }
 
 /** Without the word `value`, a word is taken for a key only if the file has written it, or if it is a single letter. */
@@ -121,9 +159,9 @@ function isKey(key = '', { writes, typed, names }: StepContext): boolean {
 const hasValue: Rewrite = ([key, value, place = 'all'], context) => (isKey(key, context) ? valueOn(key, value, place, context) : []);
 
 /** A key that lacks one value probably has the latest other value that the file has written. */
-const lacksValue: Rewrite = ([key, value, place], context) => {
+const lacksValue: Rewrite = ([key, value, place = 'all'], context) => {
   const other = value && context.writes.findLast((write) => write.key === key && write.value !== value)?.value;
-  return hasValue([key, other ?? 'nothing', place], context);
+  return hasValue([key, other ?? 'nothing', place.replace(/^any\b.*/, 'all')], context);
 };
 
 /** Fills in the latest write, of the given key if there is one. */
@@ -143,10 +181,11 @@ const VALUES: readonly Phrase[] = [
   [`${WRITE}replicated${PLACE}`, ofWrite(hasValue, 'all'), 'applied'],
   [`(committed|applied) ${KEY}( ==? <text>)?${PLACE}`, ofWrite(hasValue, 'leader'), 'applied'],
   [`(no|not)( committed)? ${KEY}( ==? <text>)?${PLACE}`, lacksValue, 'negated'],
+  [`${KEY}( is)? not${PLACE}`, ([key, place], context) => lacksValue([key, undefined, place], context), 'negated'],
   [`${KEY}${IS_NOT}( =)? <text>${PLACE}`, lacksValue, 'negated'],
   [`${KEY} ==? <text> not${PLACE}`, lacksValue, 'negated'],
   [`${KEY} ==? <text> on (none|nobody|no nodes?)`, lacksValue, 'negated'],
-  [`${KEY} ==? <text> on (an? |the )?majority`, 'value $1 = $2 on leader', 'applied'],
+  [`${KEY} ==? <text> on (an? |the )?majority`, 'value $1 = $2 on leader', 'leaderFirst'],
   [`${KEY}( ==?| is| equals| returns)? (?!on )<text>${PLACE}`, hasValue],
   [`${KEY} ==? <text> <any>`, hasValue],
   [`${KEY}${ON} <any> (==?|is|returns) <text>`, ([key, place, value], context) => hasValue([key, value, place], context)],
@@ -161,7 +200,10 @@ const isAnswered: Rewrite = ([description = ''], { requests }) => {
     .replace(/^read/, 'get')
     .trim();
   const index = requests.findLastIndex((request) => start === '' || ` ${request} `.includes(` ${start} `));
-  return index < 0 ? 'answered' : `answered ${index + 1}`;
+  const answered = index < 0 ? 'answered' : `answered ${index + 1}`;
+  const [, assignment, node] = /^put (.+) at (\S+)$/.exec(requests[index] ?? '') ?? [];
+  if (assignment === undefined || description === '') return withNotes({ lines: [answered] }, 'answered');
+  return either(reading('anyResponse', answered), reading('tookEffect', `value ${assignment} on ${node}`));
 };
 
 const WAS = '( (is|was|gets|has|stays|remains))?( still)?';
@@ -171,8 +213,8 @@ const UNANSWERED = `((not|never) ${ANSWERED}|un${ANSWERED}|pending|waiting|block
 const RESPONSES: readonly Phrase[] = [
   ['(no|not|nothing) pending( requests?| calls?)?', 'pendingCalls == 0'],
   [`(.+?${WAS} )?${UNANSWERED}( \\d+)?`, 'pendingCalls > 0', 'pending'],
-  [`<any>${WAS} (${ANSWERED}|succeeds|succeeded|successful|ok)`, isAnswered, 'answered'],
-  [`${ANSWERED}( [=>]=? \\d+)?`, isAnswered, 'answered'],
+  [`<any>${WAS} (${ANSWERED}|succeeds|succeeded|successful|ok)`, isAnswered],
+  [`${ANSWERED}( [=>]=? \\d+)?`, isAnswered],
   [
     '(the )?(read|get)( <text>)?( (at|on|from) <node>)? (returns|gives|is|==?) <text>',
     ([key, node, value], { requests }) => {
@@ -184,7 +226,11 @@ const RESPONSES: readonly Phrase[] = [
 ];
 
 const OTHERS: readonly Phrase[] = [
-  ['(no|not) violations?|safety( holds)?|(the )?(cluster )?(is |still )?safe', 'safe'],
+  ['(no|not) (violations?|data loss)|safety( holds)?|(the )?(cluster )?(is |still )?safe', 'safe'],
+  [
+    '(the )?(cluster |data |state )?(is |stays |remains )?consisten(t|cy)',
+    () => either(reading('agreed', 'agreed'), reading('safe', 'safe')),
+  ],
   ['not safe|unsafe|violated|a violation', 'violation'],
   [
     '(all |the )?((logs?|nodes) )?(are )?(agreed?|agreement|match(es)?|equal|identical|consistent|converged?|in sync|same logs?)( on all)?',

@@ -21,6 +21,7 @@ export class StepContext {
   readonly requests: string[] = [];
   readonly crashed = new Set<string>();
   readonly paused = new Set<string>();
+  readonly isolated = new Set<string>();
   machines: number;
   isManual = false;
   /** The names that were given to a leader, in order. */
@@ -53,6 +54,8 @@ export class StepContext {
     if (verb === 'restart') this.crashed.delete(argument);
     if (verb === 'pause') this.paused.add(argument);
     if (verb === 'resume') this.paused.delete(argument);
+    if (verb === 'isolate') this.isolated.add(argument);
+    if (action === 'heal' || action === 'heal-all') this.isolated.clear();
     if (verb === 'ask') this.#question = action.endsWith('"') ? 'ask "?"' : 'ask "?": n == leader';
     if (verb === 'scene' || verb === 'beat') this.#question = undefined;
     const [, key, value = '', node = ''] = /^put\s+([^\s=]+)\s*=\s*("[^"]*"|\S+)\s+at\s+(\S+)$/.exec(action) ?? [];

@@ -4,7 +4,9 @@ import type { FileProblem } from '../file/problem.ts';
 import type { StepContext } from './context.ts';
 import { ACTION_EXAMPLES, COMMAND_EXAMPLES, CONDITION_EXAMPLES, MOMENT_EXAMPLES } from './examples.ts';
 import { splitStep } from './guess.ts';
-import { type Guess, toNode } from './phrases.ts';
+import { type Guess, withNotes } from './guesses.ts';
+import { isOptionName } from './option-names.ts';
+import { toNode } from './phrases.ts';
 import type { Note } from './text/en.ts';
 
 const LINK_SETTINGS = /^(?:set )?(?:latency|jitter|loss|duplicates|reorder|slow)\b/;
@@ -35,7 +37,10 @@ export function exampleFor(text: string, problem: FileProblem, context: StepCont
   const candidates = [...new Set(forms)].map((form) => [prefix + form]);
   if (keyword === 'choice') candidates.push([ACTION_EXAMPLES.ask, example]);
   const lines = candidates.find((each) => context.problemIn(each) === undefined) ?? [COMMAND_EXAMPLES.crash];
-  return { lines, note: (hasCondition ? topicOf(words) : undefined) ?? noteFor(keyword, problem, hasCondition, own !== undefined) };
+  const setting = keyword === 'set' ? words[0] : words[0] === '=' ? keyword : undefined;
+  const topic = hasCondition ? topicOf(words) : isOptionName(setting ?? '') && 'option';
+  const isLowerBound = /^(?:term|committed|applied) /.test(condition ?? '');
+  return withNotes({ lines }, isLowerBound ? 'lowerBound' : undefined, topic || noteFor(keyword, problem, hasCondition, own !== undefined));
 }
 
 function topicOf(words: readonly string[]): Note | undefined {

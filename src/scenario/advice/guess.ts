@@ -6,7 +6,9 @@ import { COMMAND_PHRASES } from './command-phrases.ts';
 import { CONDITION_PHRASES } from './condition-phrases.ts';
 import type { StepContext } from './context.ts';
 import { ACTION_EXAMPLES, COMMAND_EXAMPLES } from './examples.ts';
-import { type Guess, match, normalize, type Phrase, rewrite } from './phrases.ts';
+import { allOf, changeLines, combine, either, type Guess, mapLines, reading, withNotes } from './guesses.ts';
+import { match, normalize, type Phrase, rewrite } from './phrases.ts';
+import { lastingFor } from './temporary-fault.ts';
 
 /** These limits keep the search short. A line beyond them gets an example instead of a guess. */
 const LONGEST_LINE = 160;
@@ -14,6 +16,7 @@ const MOST_PROBES = 60;
 const MOST_TYPOS = 3;
 
 const MOMENT = /^(?:when|unless|after|past|at|step|once|if|until)\b/;
+const BETWEEN_ACTIONS = /(?:[,;]| and)(?: then)? | then /;
 const EXPECT = '(expect|assert|check|verify|ensure):?( that)?';
 const VERBS: readonly string[] = [...Object.keys({ ...ACTION_EXAMPLES, ...COMMAND_EXAMPLES }), 'write', 'read', 'kill'];
 /** These words are never taken for a name whose `let` is missing. */
@@ -58,6 +61,13 @@ export class Guesser {
   }
 
   step(written: string): Guess | undefined {
+    const guess = this.#search(written);
+    // The search checks only the first meaning, so that the second costs it no probes.
+    const hasInvalidOther = guess?.other !== undefined && this.#context.problemIn(guess.other.lines) !== undefined;
+    return hasInvalidOther ? { ...guess, other: undefined } : guess;
+  }
+
+  #search(written: string): Guess | undefined {
     const scene = this.#scene(written);
     if (scene !== undefined || written.length > LONGEST_LINE) return scene;
     let text: string | undefined = normalize(written).replace(/^(?:\d+[.)]|\*|then|and) /, '');
@@ -77,17 +87,29 @@ export class Guesser {
     if (moment !== '') return this.#withMoment(moment, action || 'wait');
     // The moment may also follow the action, as in `crash 1 after 2s`.
     const [, first = '', last] = /^(.+?) ((?:after|when|once) .+|at [\d.]+ ?m?s)$/.exec(text) ?? [];
-    return (last === undefined ? undefined : this.#withMoment(last, first)) ?? this.#action(text);
+    return (last === undefined ? undefined : this.#withFinalMoment(first, last)) ?? this.#action(text);
+  }
+
+  /** In `crash 1 and restart 1 after 2s`, the moment may belong to the last action or to all of them. */
+  #withFinalMoment(actions: string, moment: string): Guess | undefined {
+    const forAll = this.#withMoment(moment, actions);
+    const parts = actions.split(BETWEEN_ACTIONS);
+    const last = parts.at(-1) ?? '';
+    if (forAll === undefined || !VERBS.some((verb) => last.startsWith(`${verb} `))) return forAll;
+    const forLast = allOf(parts.with(-1, `${moment}: ${last}`), (part) => this.#wholeStep(part));
+    return forLast === undefined ? forAll : either(reading('lastWaits', forLast.lines), reading('allWait', forAll.lines));
   }
 
   #withMoment(momentText: string, actionText: string): Guess | undefined {
     const moment = this.#moment(momentText);
     const action = moment && this.#wholeStep(actionText);
     if (moment === undefined || action === undefined) return undefined;
-    const [first = '', ...rest] = action.lines;
-    const waits = moment.lines.map((line) => `${line}: wait`);
-    const lines = MOMENT.test(first) ? [...waits, first] : waits.with(-1, `${moment.lines.at(-1)}: ${first}`);
-    return this.#firstValid([{ lines: [...lines, ...rest], note: action.note ?? moment.note }]);
+    const guess = combine([moment, action], ([moments = [], actions = []]) => {
+      const [first = '', ...rest] = actions;
+      const waits = moments.map((line) => `${line}: wait`);
+      return [...(MOMENT.test(first) ? [...waits, first] : waits.with(-1, `${moments.at(-1)}: ${first}`)), ...rest];
+    });
+    return this.#firstValid([guess]);
   }
 
   #moment(text: string): Guess | undefined {
@@ -96,7 +118,11 @@ export class Guesser {
     const isUnless = text.startsWith('unless');
     const [condition, time = isUnless ? '1s' : undefined] = match('\\w+ <any>( within <time>)?', text, this.#context) ?? [];
     const limit = time === undefined ? '' : ` within ${time}`;
-    return mapLines(this.#condition(condition), (line) => `${isUnless ? 'unless' : 'when'} ${line}${limit}`);
+    const awaited = this.#lastingCondition(condition);
+    // Each `unless` would skip only its own action.
+    if (awaited === undefined || (isUnless && awaited.lines.length > 1)) return undefined;
+    const guess = withNotes(awaited, /^(?:if|until)\b/.test(text) ? 'whenWaits' : undefined);
+    return mapLines(guess, (line) => `${isUnless ? 'unless' : 'when'} ${line}${limit}`);
   }
 
   #action(text: string): Guess | undefined {
@@ -104,26 +130,50 @@ export class Guesser {
     const [expected] = match(`${EXPECT} <any>`, text, this.#context) ?? [];
     if (expected !== undefined) return this.#expectation(expected);
     const plain = text.replace(/^([\w-]+)(?::|\((.*)\)$)/, (_, verb: string, inner?: string) => (inner ? `${verb} ${inner}` : verb));
-    const command = this.#firstValid([...rewrite(COMMAND_PHRASES, plain, this.#context), { lines: [withoutFillers(plain)] }]);
+    const command = this.#temporaryFault(plain) ?? this.#command(plain);
     if (command !== undefined) return command;
     const [awaited] = match('(wait( until| for| till)?|await|(run|play) until) <any>', text, this.#context) ?? [];
     if (awaited !== undefined) return this.#withMoment(`when ${awaited}`, 'wait');
     const [, head, condition, tail] = /^((?:fail|choice) "[^"]*" if |ask "[^"]*": )([^:]+)(.*)$/.exec(text) ?? [];
     const inner = mapLines(this.#condition(condition), (line) => `${head}${line}${tail}`);
     if (inner?.lines.length === 1) return this.#firstValid([inner]);
-    const several = allOf(text.split(/(?:[,;]| and)(?: then)? | then /), (part) => this.#action(part));
+    const several = allOf(text.split(BETWEEN_ACTIONS), (part) => this.#action(part));
     // A line without a verb may be a condition that lacks its `expect`.
     return several ?? (VERBS.some((verb) => text.startsWith(verb)) ? undefined : this.#expectation(text));
   }
 
+  #command(text: string): Guess | undefined {
+    return this.#firstValid([...rewrite(COMMAND_PHRASES, text, this.#context), { lines: [withoutFillers(text)] }]);
+  }
+
+  #temporaryFault(text: string): Guess | undefined {
+    const [fault, time] = match('<any> for <time>', text, this.#context) ?? [];
+    // In "delay 1 -> 2 for 50ms", the time is the length of the delay.
+    if (fault === undefined || time === undefined || /^delay (?!.* by )/.test(fault)) return undefined;
+    const command = this.#parses([fault]) ? { lines: [fault] } : this.#command(fault);
+    const guess = command && lastingFor(command, time, this.#context);
+    return guess && this.#firstValid([guess]);
+  }
+
+  /** Steps that take time run one after another, so several conditions become one expression where they can. */
+  #lastingCondition(text: string | undefined): Guess | undefined {
+    const guess = this.#condition(text);
+    if (guess === undefined || guess.lines.length === 1) return guess;
+    const joined = changeLines({ ...guess, notes: guess.notes?.filter((note) => note !== 'combined') ?? [] }, (lines) => [
+      lines.map((line) => (line.includes(' or ') ? `(${line})` : asExpression(line))).join(' and '),
+    ]);
+    return this.#firstValid([joined], (line) => `expect ${line}`) ?? withNotes(guess, 'inTurn');
+  }
+
   #expectation(text: string): Guess | undefined {
     const expect = (condition: string | undefined, limit: string): Guess | undefined => {
-      const guess = mapLines(this.#condition(condition), (line) => `expect ${line}${limit}`);
+      const claim = limit === '' ? this.#condition(condition) : this.#lastingCondition(condition);
+      const guess = mapLines(claim, (line) => `expect ${line}${limit}`);
       return guess && this.#firstValid([guess]);
     };
     const [both, within, lasting] = match('<any> within <time> for <time>', text, this.#context) ?? [];
     const twice = both && allOf([` within ${within}`, ` for ${lasting}`], (limit) => expect(both, limit));
-    if (twice) return { ...twice, note: 'oneLimit' };
+    if (twice) return withNotes(twice, 'oneLimit');
     for (const [keyword, words] of Object.entries({ within: '(wi?t?h?t?in|in|withing)', for: '(for|during)', by: '(by|before)' })) {
       const [condition, time] =
         match(`<any>,? ${words} <time>`, text, this.#context) ??
@@ -150,12 +200,12 @@ export class Guesser {
       { lines: [withoutFillers(text)] },
     ];
     const single = this.#firstValid(guesses, (line) => `expect ${line}`);
-    if (single !== undefined) return /^(?:read|get) /.test(text) ? { ...single, note: single.note ?? 'read' } : single;
+    if (single !== undefined) return /^(?:read|get) /.test(text) ? withNotes(single, 'read') : single;
     const alternatives = allOf(text.split(' or '), (part) => this.#condition(part))?.lines.map(asExpression);
     if (alternatives?.length === text.split(' or ').length)
       return this.#firstValid([{ lines: [alternatives.join(' or ')] }], (line) => `expect ${line}`);
     const several = allOf(text.split(/,? (?:and|&&) |, /), (part) => this.#condition(part));
-    return several && { ...several, note: 'combined' };
+    return several && withNotes(several, 'combined');
   }
 
   /** Adds the quotes and the colon that a scene, a question or an instruction needs. */
@@ -197,7 +247,7 @@ export class Guesser {
       definitions.add(`let peer${place} = ${follower}`);
       return `[peer${place}]`;
     });
-    return definitions.size === 0 ? undefined : this.#firstValid([{ lines: [...definitions, step], note: 'name' }]);
+    return definitions.size === 0 ? undefined : this.#firstValid([{ lines: [...definitions, step], notes: ['name'] }]);
   }
 
   /** Defines a missing name, if that is all that the step lacks. */
@@ -209,7 +259,7 @@ export class Guesser {
     const definition = `let ${found} = ${/^(?:old|new|boss|first|l\d?$)|lead/.test(found) ? 'leader' : 'follower'}`;
     const [moment, action] = splitStep(text);
     const afterMoment = moment === '' ? [] : [[`${moment}: ${definition}`, action]];
-    return this.#firstValid([...afterMoment, [definition, text]].map((lines) => ({ lines, note: 'name' })));
+    return this.#firstValid([...afterMoment, [definition, text]].map((lines) => ({ lines, notes: ['name'] })));
   }
 
   /** `asStep` completes a part of a step, so that the reader can check it. */
@@ -225,25 +275,14 @@ export class Guesser {
   }
 }
 
-function mapLines(guess: Guess | undefined, change: (line: string) => string): Guess | undefined {
-  return guess && { ...guess, lines: guess.lines.map(change) };
-}
-
-/** Joins the guesses for two or more parts. Returns undefined if any part has none. */
-function allOf(parts: readonly string[], guessOf: (part: string) => Guess | undefined): Guess | undefined {
-  if (parts.length < 2) return undefined;
-  const guesses: Guess[] = [];
-  for (const part of parts) {
-    const guess = guessOf(part);
-    if (guess === undefined) return undefined;
-    guesses.push(guess);
-  }
-  return { lines: guesses.flatMap(({ lines }) => lines), note: guesses.find(({ note }) => note)?.note };
-}
-
 /** Rewrites those short conditions that an expression can also state. */
 function asExpression(condition: string): string {
-  return condition.replace(/^leader (\w+)$/, 'leader == $1').replace(/^node (\w+) is (\S+)$/, 'nodes[$1].role == "$2"');
+  return condition
+    .replace(/^leader (\w+)$/, 'leader == $1')
+    .replace(/^node (\w+) is (\S+)$/, 'nodes[$1].role == "$2"')
+    .replace(/^(term|commit|applied)(?:ted)? (\d+)$/, '$1 >= $2')
+    .replace(/^no leader$/, 'leaders == 0')
+    .replace(/^safe$/, 'violations == 0');
 }
 
 function withoutFillers(text: string): string {

@@ -3,17 +3,12 @@ import { MESSAGE_TYPES } from '#raft';
 import { MESSAGE_NAMES, messageNameOf, messageTypeOf } from '../condition/message-names.ts';
 import { meantBy } from '../file/meant.ts';
 import type { StepContext } from './context.ts';
+import { type Guess, withNotes } from './guesses.ts';
 import type { Note } from './text/en.ts';
-
-/** A possible replacement for a faulty text. It is shown only if it parses. */
-export interface Guess {
-  readonly lines: readonly string[];
-  readonly note?: Note | undefined;
-}
 
 /** An optional slot that is absent is undefined. */
 export type Slots = readonly (string | undefined)[];
-export type Rewrite = (slots: Slots, context: StepContext) => string | readonly string[] | undefined;
+export type Rewrite = (slots: Slots, context: StepContext) => string | readonly string[] | Guess | undefined;
 
 /**
  * The pattern is a regular expression for the whole text, in which only slots such as `<node>` capture.
@@ -69,8 +64,8 @@ export function* rewrite(phrases: readonly Phrase[], text: string, context: Step
     if (slots === undefined) continue;
     const result =
       typeof replacement === 'string' ? replacement.replace(/\$(\d)/g, (_, index) => slots[index - 1] ?? '') : replacement(slots, context);
-    const lines = [result ?? []].flat();
-    if (lines.length > 0) yield { lines, note };
+    const guess = typeof result === 'object' && 'lines' in result ? result : { lines: [result ?? []].flat() };
+    if (guess.lines.length > 0) yield withNotes(guess, note);
   }
 }
 
@@ -110,6 +105,20 @@ export function isRole(node: string): boolean {
 
 export function followers(count: number): readonly string[] {
   return Array.from({ length: count }, (_, index) => (index === 0 ? 'follower' : `follower(${index + 1})`));
+}
+
+export function isLeader(node: string, { leaderNames }: StepContext): boolean {
+  return node === 'leader' || leaderNames.includes(node);
+}
+
+/** Is empty unless the node is a leader. */
+export function followersOf(node: string, context: StepContext): readonly string[] {
+  return isLeader(node, context) ? followers(context.nodes.length - 1 - context.crashed.size) : [];
+}
+
+/** Returns the steps for a command of manual mode, which leave the mode as it was. */
+export function inManualMode(command: string, { isManual }: StepContext): readonly string[] {
+  return isManual ? [command] : ['manual on', command, 'manual off'];
 }
 
 /** Returns the nodes with spaces between them. */

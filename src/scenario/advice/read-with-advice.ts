@@ -14,7 +14,7 @@ import { StepContext } from './context.ts';
 import { ACTION_EXAMPLES, COMMAND_EXAMPLES, CONDITION_EXAMPLES } from './examples.ts';
 import { exampleFor } from './fallback.ts';
 import { Guesser } from './guess.ts';
-import type { Guess } from './phrases.ts';
+import { changeLines, type Guess } from './guesses.ts';
 import { ADVICE_EN, type AdviceWords, type Note } from './text/en.ts';
 import { ADVICE_ZH } from './text/zh.ts';
 
@@ -80,8 +80,8 @@ function adviceFor(line: string, problem: FileProblem, context: StepContext): Ad
   const text = line.slice(only.length);
   if (text.startsWith('only') || context.problemIn([text]) === undefined) return undefined;
   const guess = new Guesser(context).step(text);
-  const { lines, note } = guess ?? exampleFor(text, problem, context);
-  return adviceOf({ lines: lines.map((each) => only + each), note }, guess === undefined);
+  const inVariant = changeLines(guess ?? exampleFor(text, problem, context), (lines) => lines.map((each) => only + each));
+  return adviceOf(inVariant, guess === undefined);
 }
 
 /** Recognizes a valid step that is not indented, or that stands in another section. */
@@ -93,12 +93,15 @@ function misplacedStep(problem: FileProblem, typed: readonly string[], context: 
   return { line: problem.line, column: 1, code: 'misplaced-step', found: '' };
 }
 
-function adviceOf({ lines, note }: Guess, isExample: boolean): Advice {
-  const write = (words: AdviceWords): string => {
-    const suggestion = isExample ? words.example(lines) : words.guess(lines);
-    return note === undefined ? suggestion : suggestion + words.separator + noteText(words, note);
-  };
-  return { lines, isExample, text: { en: write(ADVICE_EN), zh: write(ADVICE_ZH) } };
+function adviceOf({ lines, meaning, other, notes = [] }: Guess, isExample: boolean): Advice {
+  const write = (words: AdviceWords): string =>
+    [
+      isExample ? words.example(lines) : words.guess(lines),
+      ...(meaning === undefined ? [] : [words.meanings[meaning]]),
+      ...(other === undefined ? [] : [words.otherGuess(other.lines), words.meanings[other.meaning]]),
+      ...notes.map((note) => noteText(words, note)),
+    ].join(words.separator);
+  return { lines, ...(other && { otherLines: other.lines }), isExample, text: { en: write(ADVICE_EN), zh: write(ADVICE_ZH) } };
 }
 
 function noteText(words: AdviceWords, note: Note): string {

@@ -115,6 +115,8 @@ export interface Bilingual {
 export interface Advice {
   /** One or more valid steps that can replace the line. */
   readonly lines: readonly string[];
+  /** The steps for the line's second likely meaning, if it has two. */
+  readonly otherLines?: readonly string[];
   /** The line's meaning is unclear, so `lines` only shows a valid form. */
   readonly isExample: boolean;
   /** The advice as sentences. */

@@ -8,7 +8,7 @@ import type { InsideRef, Question } from './lesson.ts';
 import type { Bilingual } from './problem.ts';
 
 export type RunTroubleCode =
-  /** What a step waits for does not come within PATIENCE frames, or never. */
+  /** A wait has not ended within PATIENCE frames, or never will. `found` is the time of a `past` or an `unless`. */
   | 'never-happened'
   /** The time limit of a `when` step, which is `found`, has passed. */
   | 'timed-out'

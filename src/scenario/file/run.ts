@@ -338,7 +338,7 @@ class FilePlayer implements Cast {
   }
 
   get #state(): RunState {
-    return { frame: this.#head, now: this.#now, frames: this.#run.frames, who: this.#find, cluster: this.#file.cluster };
+    return { frame: this.#head, now: this.#present.time, frames: this.#run.frames, who: this.#find, cluster: this.#file.cluster };
   }
 
   *#give(action: Action & { type: 'command' }, moment: Moment, at: VirtualTime | undefined): Generator<FrameNumber, void> {
@@ -444,14 +444,15 @@ class FilePlayer implements Cast {
   *#past(micros: VirtualTime, holds: () => boolean): Generator<FrameNumber, void> {
     const end = this.#now + micros;
     // Where nothing happens any more, time goes by all the same.
-    yield* this.#until((frame) => frame.time >= end || holds() || this.#run.due() === undefined);
+    yield* this.#until((frame) => frame.time >= end || holds() || this.#run.due() === undefined, writeTime(micros));
     if (this.#head.time < end && !holds()) this.#now = end;
   }
 
-  *#until(claim: Claim): Generator<FrameNumber, void> {
+  /** `duration` is set if the step waits for a time, and not for a condition. */
+  *#until(claim: Claim, duration = ''): Generator<FrameNumber, void> {
     const last = this.#head.number + PATIENCE;
     while (!claim(this.#head, this.#find, this.#file.cluster)) {
-      if (this.#head.number >= last || this.#makeOne() === undefined) throw new Trouble('never-happened');
+      if (this.#head.number >= last || this.#makeOne() === undefined) throw new Trouble('never-happened', duration);
       if (!this.#forgets) yield this.#head.number;
     }
     this.#now = Math.max(this.#now, this.#head.time);

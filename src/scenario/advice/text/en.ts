@@ -4,6 +4,7 @@ const quoted = (lines: readonly string[]): string => lines.map((line) => `“${l
 export const ADVICE_EN = {
   guess: (lines: readonly string[]): string =>
     lines.length === 1 ? `Did you mean ${quoted(lines)}?` : `Did you mean these ${lines.length} lines: ${quoted(lines)}?`,
+  otherGuess: (lines: readonly string[]): string => `Or did you mean ${quoted(lines)}?`,
   example: (lines: readonly string[]): string => `An example of a valid step is ${quoted(lines)}.`,
   separator: ' ',
   list: (items: readonly string[]): string => items.map((item) => `“${item}”`).join(', '),
@@ -14,7 +15,50 @@ export const ADVICE_EN = {
     types: (list: string): string => `The message types are ${list}. For a response, add “reply”, as in “AppendEntries reply”.`,
     fields: (list: string): string => `The fields of a node are ${list}.`,
   },
+  /** Each sentence follows one of two guesses, and says how that guess differs from the other. */
+  meanings: {
+    oneMessage: 'That affects only one message, which must already be in flight.',
+    laterMessages: 'That affects all later messages in that direction, whatever their type.',
+    laterOfType: 'That affects all later messages of the type, until “heal”.',
+    waitingMessages: 'That loses only the messages that are in flight now.',
+    noLinks: 'That loses all later messages too, until “heal”.',
+    slowLinks: 'That slows the messages between the leader and a follower.',
+    slowDisk: 'That slows the node’s disk.',
+    crash: 'A crashed node loses everything that is not on its disk.',
+    pause: 'A paused node keeps its state, and its messages wait for it.',
+    anyRole: 'That chooses nodes by their numbers, so it may include the leader.',
+    onlyFollowers: 'That spares the leader.',
+    campaign: 'That starts an election, which the node may lose.',
+    transfer: 'That asks the current leader to transfer its leadership, so it needs a leader.',
+    oneGroup: 'These nodes can then still reach each other.',
+    eachAlone: 'Each of these nodes is then alone.',
+    onlyBetween: 'That cuts only the links between the two sides.',
+    othersAlone: 'That also isolates every node that is not named.',
+    lastWaits: 'Only the last command then waits.',
+    allWait: 'All the commands then wait.',
+    exactly: 'That holds only in this term.',
+    atLeast: 'That also holds in later terms.',
+    anyResponse: 'That accepts any response, even a refusal.',
+    tookEffect: 'That checks that the node has applied the committed write.',
+    agreed: 'That checks that all running nodes have applied the same entries by now.',
+    safe: 'That checks that no property has been violated, and allows nodes to lag behind.',
+  },
   notes: {
+    during: 'Steps that should happen during the fault go before the line with “after”, whose time then counts from the last of them.',
+    inTurn: 'These steps run one after another, so they do not check the conditions at the same time.',
+    whenWaits: 'A file has no branches or loops: “when” waits until its condition holds, and only then takes the action.',
+    lowerBound:
+      'This condition also holds for every higher number. For an exact number, write a comparison such as “term == 2” or “commit == 2”.',
+    anyLeader:
+      '“established” accepts any leader. To exclude the current one, write “let old = leader” earlier, and “established not old” here.',
+    leaderFirst: 'The leader is the first node to apply a write, which it does once a majority has stored the entry.',
+    allRunning: '“all” includes every running node, even an isolated one. To leave a node out, write one step for each of the others.',
+    vote: '“RequestVote” is the candidate’s request. The vote itself is a “RequestVote reply”.',
+    lostDisk: 'The node must have crashed first, and can never restart afterwards.',
+    steadyWrites: 'The steady client sends about that many writes. For an exact number, write one “put” for each.',
+    heartbeat: 'A leader sends heartbeats by itself, except in manual mode, where “timeout” makes it send them.',
+    option:
+      'A step cannot change a setting. Options stand in the section “cluster:”, as in “latency: 50ms”, and “seed: 3” stands above it.',
     combined: 'Only expressions can be combined with “and”, so each of these conditions needs its own step.',
     negated: 'A “value” condition cannot be negated, so it states the value that the key should have instead.',
     applied: 'A node has a value once it has applied the committed write.',
@@ -28,12 +72,10 @@ export const ADVICE_EN = {
       'To compare with an earlier term, write “let before = term” at that point, and “expect term > before” or “expect term == before” here.',
     log: 'An entry that is not committed has no value yet. To check a log, use its last index, as in “expect nodes[2].last == 2”.',
     timeout: '“campaign” starts an election in timed mode. After “manual on”, use “timeout”.',
-    manual: 'This command works only in manual mode, which lasts until “manual off”.',
     join: '“add-machine” starts a node, and “conf-change” must follow to make it a member.',
     heal: '“heal” repairs the whole network. To restore only one link, write “heal 1 <-> 2”.',
     name: 'Put the “let” step where the node has that role.',
     restartAll: 'Keep only the lines for the nodes that need it. To know which they are, name them with “let” before the fault.',
-    oneMessage: 'This affects one message that is already in flight. “filter” affects all later messages.',
     filter: 'A filter affects all later messages, until “heal”.',
     perThousand: 'The number is per thousand messages.',
     oneLimit: 'A step has one time limit: “within” waits for a condition, and “for” checks that it lasts.',
@@ -43,3 +85,4 @@ export const ADVICE_EN = {
 
 export type AdviceWords = typeof ADVICE_EN;
 export type Note = keyof AdviceWords['notes'] | keyof AdviceWords['lists'];
+export type Meaning = keyof AdviceWords['meanings'];

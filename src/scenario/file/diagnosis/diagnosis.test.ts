@@ -31,10 +31,31 @@ test.each([
   ['manual on; when no leader: wait', 'node 1 is a leader in term 1. In manual mode'],
   ['crash leader; put x = 1 at leader', '“when established: put x = 1 at leader”'],
   ['crash leader; restart leader', '“let chosen = leader”'],
-  ['drop RequestVote f -> 3', '“when inflight(f, 3, "RequestVote") > 0: drop RequestVote f -> 3”'],
+  ['crash old; drop RequestVote f -> 3', '“when inflight(f, 3, "RequestVote") > 0: drop RequestVote f -> 3”'],
+  ['wait 30ms; drop RequestVote f -> 3', 'put this step after the write or the fault that causes the RequestVote'],
+  ['wait 30ms; drop AppendEntries old -> f', '“filter old -> f drop AppendEntries”'],
+  [
+    'delay AppendEntries old -> f by 100ms',
+    'the AppendEntries. To affect all later messages instead of one, write “link old -> f latency 100ms”.',
+  ],
+  ['past 500s: crash 1', 'This step cannot wait for 500s'],
   ['at 1ms: crash 1', '“after 1ms: crash 1”'],
 ])('"%s" stops with "%s"', (steps, found) => {
   expect(fileTroubleText(EN, runSteps(steps, 3).trouble ?? expect.unreachable())).toContain(found);
+});
+
+test.each([
+  'when nodes[2].vote == 3: wait',
+  'wait 5ms; when term 5 within 1s: wait',
+  'manual on; timeout f; when term 5: wait',
+  'crash 1; crash 2; crash 3; when leader: wait',
+])('the failed wait in "%s" is dated by the state that it describes', (steps) => {
+  const { trouble, frames } = runSteps(steps, 3);
+  const [, amount, unit] = /^At ([\d.]+)(us|ms|s),/.exec(trouble.actual.en);
+  const micros = Math.round(Number(amount) * { us: 1, ms: 1e3, s: 1e6 }[unit]);
+  // A time limit can end between two events.
+  expect(micros - frames[trouble.frame].time).toBeGreaterThanOrEqual(0);
+  expect(micros - frames[trouble.frame].time).toBeLessThanOrEqual(trouble.code === 'timed-out' ? 50_000 : 0);
 });
 
 test.each([

@@ -1,5 +1,6 @@
 /** Explains a failed expectation, or a step that could not be taken, and names the usual remedy. */
-import { type Frame, leaderOf } from '#sim';
+import { type ClusterSetup, type Frame, leaderOf } from '#sim';
+import { allAgree } from '../../condition/leaders.ts';
 import { messageNameOf, messageTypeOf } from '../../condition/message-names.ts';
 import type { Claim } from '../expect.ts';
 import { writeNode, writeTime } from '../line.ts';
@@ -70,7 +71,7 @@ function missingRole(role: string, action: string, frame: Frame): Phrase | undef
   return (words) => (frame.manual === undefined ? words.waitForLeader(`when established: ${action}`) : words.manualMode);
 }
 
-function missingMessage(type: string, action: string, mentions: readonly Mention[], { frame, now }: RunState): Diagnosis {
+function missingMessage(type: string, action: string, mentions: readonly Mention[], { frame, now, cluster }: RunState): Diagnosis {
   const messages = frame.flights
     .filter(({ status }) => status !== 'lost')
     .map(({ message }) => `${messageNameOf(message.type)} ${message.from} -> ${message.to}`);
@@ -80,5 +81,38 @@ function missingMessage(type: string, action: string, mentions: readonly Mention
   if (type === 'copy' || frame.manual !== undefined) return { actual };
   // An expression knows names and `leader`, but no other way to choose a node.
   const [from = 0, to = 0] = mentions.map(({ ref, id }) => (ref.type === 'name' || ref.type === 'leader' ? writeNode(ref) : id));
-  return { actual, ...hint((words) => words.waitForMessage(`when inflight(${from}, ${to}, "${type}") > 0: ${action}`)) };
+  const wait = `when inflight(${from}, ${to}, "${type}") > 0: ${action}`;
+  const willNotCome = !isPeriodic(type, cluster) && isAtRest(frame);
+  const lasting = lastingForm(action, type, mentions);
+  return {
+    actual,
+    ...hint((words) =>
+      words.sentences([
+        willNotCome ? words.noneComing(type) : words.waitForMessage(wait),
+        ...(lasting === undefined ? [] : [words.laterMessages(lasting)]),
+      ]),
+    ),
+  };
+}
+
+/** Returns true for the messages that a leader and its followers exchange without a cause. */
+function isPeriodic(type: string, { algorithm }: ClusterSetup): boolean {
+  return (messageTypeOf(type) ?? '').startsWith(algorithm === 'paper' ? 'MsgApp' : 'MsgHeartbeat');
+}
+
+/** Returns true if every node follows the leader and has its whole log, and no fault or client is about to change that. */
+function isAtRest(frame: Frame): boolean {
+  const leader = leaderOf(frame);
+  if (leader === undefined || frame.links.length > 0 || frame.steady !== undefined || !allAgree(frame)) return false;
+  const isWaiting = frame.calls.some(({ status }) => status === 'pending');
+  const hasOnlyHeartbeats = frame.flights.every(({ message }) => /^Msg(?:Heartbeat|App)/.test(message.type));
+  return !isWaiting && hasOnlyHeartbeats && frame.nodes.every(({ lead, paused }) => lead === leader.id && !paused);
+}
+
+/** Returns the command that does to all later messages on a link what `action` does to one. */
+function lastingForm(action: string, type: string, mentions: readonly Mention[]): string | undefined {
+  const [verb] = action.split(/\s/);
+  const link = mentions.map(({ ref }) => writeNode(ref)).join(' -> ');
+  if (verb === 'drop' || verb === 'hold') return link === '' ? `filter-all ${verb} ${type}` : `filter ${link} ${verb} ${type}`;
+  return verb === 'delay' && link !== '' ? `link ${link} latency ${action.split(/\sby\s+/).at(-1)}` : undefined;
 }

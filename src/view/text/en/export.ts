@@ -93,7 +93,10 @@ const TROUBLES = {
   'timed-out': (time: string) => `The condition of this step does not become true within ${time}.`,
   'undefined-name': (name: string) => `“${name}” has no value, because its “let” step was skipped.`,
   overflow: (name: string) => `The value of “${name}” is too large.`,
-  'never-happened': () => 'The condition of this step never becomes true.',
+  'never-happened': (time: string) =>
+    time === ''
+      ? 'The condition of this step never becomes true.'
+      : `This step cannot wait for ${time}, because “past” and “unless” give up after 20,000 events. “after” can wait longer.`,
   passed: () => 'The time of this step has already passed.',
   quiet: (frame: string) => `The cluster is idle before step ${frame}.`,
   'no-machine': (id: string) => `Node ${id} does not exist at this moment.`,

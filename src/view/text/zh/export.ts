@@ -94,7 +94,8 @@ const TROUBLES: Exports['trouble'] = {
   'timed-out': (time) => `该步骤的条件在 ${time} 内未满足。`,
   'undefined-name': (name) => `“${name}”没有值，因为它的“let”步骤被跳过了。`,
   overflow: (name) => `“${name}”的值太大。`,
-  'never-happened': () => '该步骤的条件始终未满足。',
+  'never-happened': (time) =>
+    time === '' ? '该步骤的条件始终未满足。' : `该步骤无法等待 ${time}，因为“past”和“unless”最多等待 20,000 个事件。“after”可以等得更久。`,
   passed: () => '该步骤指定的时间已过。',
   quiet: (frame) => `集群在第 ${frame} 步之前已进入空闲。`,
   'no-machine': (id) => `此刻没有节点 ${id}。`,

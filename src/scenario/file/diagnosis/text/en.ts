@@ -45,6 +45,9 @@ export const DIAGNOSIS_EN = {
   inFlight: (messages: readonly string[]): string =>
     messages.length === 0 ? 'the network is empty' : `the messages in flight are ${messages.join(', ')}`,
   waitForMessage: (line: string): string => `To wait for such a message, write “${line}”.`,
+  noneComing: (type: string): string =>
+    `The cluster has no reason to send one, so put this step after the write or the fault that causes the ${type}.`,
+  laterMessages: (line: string): string => `To affect all later messages instead of one, write “${line}”.`,
   agreeFirst: 'The leader may still be waiting for an earlier reply. Put “when agreed: wait” before the write, and before any “manual on”.',
   useAfter: (now: string, line: string): string => `The run is already at ${now}. To count from the previous step, write “${line}”.`,
 

@@ -49,6 +49,8 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
   machines: (count) => `节点编号为 1 到 ${count}。如需更多节点，请调大“voters”，或先写“add-machine”。`,
   inFlight: (messages) => (messages.length === 0 ? '网络中没有消息' : `传输中的消息有 ${messages.join('、')}`),
   waitForMessage: (line) => `要等待这样的消息，请写“${line}”。`,
+  noneComing: (type) => `集群此时没有理由发送这样的消息，请把这一步放在引起 ${type} 的写入或故障之后。`,
+  laterMessages: (line) => `要影响之后的所有消息而不只是一条，请写“${line}”。`,
   agreeFirst: '领导者可能还在等待较早的响应。请在写入之前（如有“manual on”，也在它之前）写“when agreed: wait”。',
   useAfter: (now, line) => `运行已经到了 ${now}。要从上一步开始计时，请写“${line}”。`,
 
