@@ -117,7 +117,7 @@ export class Session extends RunQueries {
     return this.#player.now();
   }
 
-  /** `until`: the frame at which it stops by itself. */
+  /** Starts playback. It stops by itself at the frame `until`, unless a command, undo or redo changes the run first. */
   play(until?: FrameNumber, options?: StartOptions): void {
     this.#player.play(until, options);
   }

@@ -207,6 +207,7 @@ export class History {
         enterRun(this.#store, runId);
       }
       onArrival?.();
+      this.#player.dropDestination();
       this.#player.show(cursor, now);
     });
   }

@@ -210,7 +210,8 @@ export class Pacer {
     const pace = this.#lookahead.pace();
     const back = now - Math.max(this.#moment?.time ?? this.#began, 0);
     const quiet = this.#lookahead.quietAfter(cursor);
-    const isHurrying = this.#hasDestination && this.#wasRead;
+    const hasLostScene = this.replay.isBoundForScene && this.replay.comingScene(cursor) === undefined;
+    const isHurrying = this.#hasDestination && !hasLostScene && this.#wasRead;
     const idle = isHurrying ? Math.max(0, Math.min(back, now - this.#began) - TO_SCENE.heartbeats * pace.heartbeat) : 0;
     const leap = this.#wasRead && quiet > 2 * pace.election ? quiet : 0;
     const hasConsequences = this.#moment !== null && leap === 0 && back < CONSEQUENCE_FLIGHTS * pace.flight;

@@ -7,8 +7,8 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
-import type { Frame, FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
-import { isLivenessProperty, Stops } from '#sim';
+import type { FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
+import { Stops } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Animate } from '../state/scheduler.ts';
 import { notify, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
@@ -21,7 +21,7 @@ import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
 import { type SceneSource, UNSETTLED } from './replay-pacer.ts';
 import type { NotedScene } from './scene-pacer.ts';
-import type { FrameTest, StopCondition } from './stop-condition.ts';
+import { type FrameTest, type StopCondition, violationNotice } from './stop-condition.ts';
 
 /** How far ahead something is looked for: no timeout of a sensible cluster is near it. Virtual time. */
 const SEARCH: VirtualTime = 60_000_000;
@@ -153,6 +153,14 @@ export class Player {
   /** Call it after a new command, which gets the pace of a live run. */
   endReplay(): void {
     this.#pacer.replay.goLive();
+    this.dropDestination();
+  }
+
+  /** Call it when the run's commands have changed. The scene to which playback was going belonged to the earlier run. */
+  dropDestination(): void {
+    this.#until = Number.POSITIVE_INFINITY;
+    this.#pacer.replay.isBoundForScene = false;
+    this.#pacer.setHasDestination(false, this.cursor(), this.#now);
   }
 
   /** In manual mode, pauses and makes the events of the last command. A violation or a breakpoint stops them early. */
@@ -500,10 +508,4 @@ export class Player {
   #isPlaying(): boolean {
     return this.#store.getState().playing;
   }
-}
-
-/** Returns the code of the notice for a frame in which a property is violated. */
-function violationNotice({ number, violations }: Frame): string {
-  const isOfSafety = violations.some(({ frame, property }) => frame === number && !isLivenessProperty(property));
-  return isOfSafety ? 'violation' : 'liveness-violation';
 }

@@ -58,7 +58,6 @@ export class ReplayPacer {
 
   goLive(): void {
     this.#isLive = true;
-    this.isBoundForScene = false;
   }
 
   /** Returns the scene at or after the cursor at which playback will stand still. */

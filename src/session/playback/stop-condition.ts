@@ -1,6 +1,6 @@
 /** Conditions at which running forward or backward stops. */
 
-import type { Frame, VirtualTime } from '#sim';
+import { type Frame, isLivenessProperty, type VirtualTime } from '#sim';
 import type { Notice } from '../state/store.ts';
 
 /** Returns true if the condition is met at `frame`. `previous` is the frame before it. */
@@ -14,4 +14,10 @@ export interface StopCondition {
   readonly within?: VirtualTime;
   /** The notice if a forward search gives up. The default names the condition and one minute. */
   readonly notice?: Notice;
+}
+
+/** Returns the code of the notice for a frame in which a property is violated. */
+export function violationNotice({ number, violations }: Frame): string {
+  const isOfSafety = violations.some(({ frame, property }) => frame === number && !isLivenessProperty(property));
+  return isOfSafety ? 'violation' : 'liveness-violation';
 }
