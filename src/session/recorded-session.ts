@@ -17,9 +17,11 @@ import {
 } from '#sim';
 import { animationFrames } from './browser.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
+import type { Lookahead } from './playback/lookahead.ts';
 import { Pacer } from './playback/pacer.ts';
 import { Player } from './playback/player.ts';
 import { clampSpeed } from './playback/playhead.ts';
+import { Stepper } from './playback/stepper.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
 import { Frames } from './run/frames.ts';
 import { type Mark, marksOf } from './run/marks.ts';
@@ -47,6 +49,7 @@ export class RecordedSession implements AnySession {
   readonly #frames: Frames;
   readonly #scenario: Scenario;
   readonly #player: Player;
+  readonly #stepper: Stepper;
   readonly #queue = new TaskQueue(() => {});
   readonly #end: () => void;
 
@@ -56,7 +59,7 @@ export class RecordedSession implements AnySession {
     this.#frames = frames;
     this.#scenario = { version: 1, name, seed: 0, cluster: setup, acts: [] };
     const pace = { ...paceOf(setup), ...QUIET };
-    const pacer = new Pacer({
+    const lookahead: Lookahead = {
       look: () => Number.POSITIVE_INFINITY,
       lookFar: () => Promise.resolve(),
       isSteadyAfter: () => false,
@@ -66,10 +69,11 @@ export class RecordedSession implements AnySession {
       commandAfter: () => undefined,
       quietAfter: (number) => frames.quietAfter(number),
       timeOf: (number) => frames.at(number).time,
-    });
-    this.#player = new Player(whole(frames), pacer, this.store, this.#queue, this.breakpoints, () =>
-      update(this.store, { cursor: this.#player.cursor() }),
-    );
+    };
+    const publish = (): void => update(this.store, { cursor: this.#player.cursor() });
+    const shared = { run: whole(frames), store: this.store, queue: this.#queue, publish };
+    this.#player = new Player({ ...shared, pacer: new Pacer(lookahead), breakpoints: this.breakpoints });
+    this.#stepper = new Stepper({ ...shared, player: this.#player, lookahead });
     this.store.setState({ status: 'ready', name, head: frames.head(), byMeaning: true, access: 'look' });
     this.#player.seek(0);
     this.#end = this.#player.animateBy(animate);
@@ -100,12 +104,12 @@ export class RecordedSession implements AnySession {
   }
 
   async nextMoment(): Promise<void> {
-    const found = await this.#player.nextMoment();
+    const found = await this.#stepper.nextMoment();
     if (found !== undefined) this.seek(found.frame);
   }
 
   previousMoment(): void {
-    this.#player.previousMoment();
+    this.#stepper.previousMoment();
   }
 
   setPlay(play: { readonly tempo?: number }): void {
@@ -123,16 +127,16 @@ export class RecordedSession implements AnySession {
 
   next(): Promise<void> {
     this.pause();
-    return this.#player.next();
+    return this.#stepper.next();
   }
 
   previous(): void {
-    this.#player.previous();
+    this.#stepper.previous();
   }
 
   stepToKeyEvent(direction: 1 | -1): Promise<void> {
     this.pause();
-    return this.#player.stepToKeyEvent(direction);
+    return this.#stepper.stepToKeyEvent(direction);
   }
 
   seek(number: FrameNumber): void {
@@ -144,11 +148,11 @@ export class RecordedSession implements AnySession {
   }
 
   runUntil(condition: StopCondition): Promise<void> {
-    return this.#player.runUntil(condition);
+    return this.#stepper.runUntil(condition);
   }
 
   runBack(condition: StopCondition): void {
-    this.#player.runBack(condition);
+    this.#stepper.runBack(condition);
   }
 
   select(selection: Selection | null): void {

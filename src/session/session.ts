@@ -23,6 +23,7 @@ import { Pacer } from './playback/pacer.ts';
 import { Player, type PlayOptions, type StartOptions } from './playback/player.ts';
 import type { SessionParts } from './playback/session-parts.ts';
 import { showRegion } from './playback/shown-region.ts';
+import { Stepper } from './playback/stepper.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
 import { isRecorded } from './run/act-limits.ts';
 import { RegionRun } from './run/region-run.ts';
@@ -58,6 +59,7 @@ export class Session extends RunQueries {
   readonly #queue: TaskQueue;
   protected readonly run: RegionRun;
   readonly #player: Player;
+  readonly #stepper: Stepper;
   readonly #history: History;
   readonly #opener: Opener;
 
@@ -77,14 +79,15 @@ export class Session extends RunQueries {
       () => this.#ownsRun(),
       () => void this.#queue.enqueue(() => this.#publish()),
     );
-    this.#player = new Player(
-      this.run,
-      new Pacer(new RunLookahead(this.run, edges.breath), () => edges.breath.millis()),
-      this.store,
-      this.#queue,
-      this.breakpoints,
-      () => this.#publish(),
-    );
+    const { run, store, breakpoints } = this;
+    const { breath: scheduler } = edges;
+    const queue = this.#queue;
+    const publish = (): void => this.#publish();
+    const lookahead = new RunLookahead(run, scheduler);
+    const pacer = new Pacer(lookahead, () => scheduler.millis());
+    const player = new Player({ run, pacer, store, queue, breakpoints, publish });
+    this.#player = player;
+    this.#stepper = new Stepper({ run, player, lookahead, store, queue, publish });
     this.#history = new History(this.run, this.#player, this.store);
     this.#opener = new Opener({
       session: this,
@@ -96,11 +99,9 @@ export class Session extends RunQueries {
       history: this.#history,
       ownsRun: () => this.#ownsRun(),
       change: (task) => this.#change(task),
-      publish: () => this.#publish(),
+      publish,
     });
-    const publish = (): void => this.#publish();
-    const { breath: scheduler } = edges;
-    this.parts = { run: this.run, player: this.#player, history: this.#history, queue: this.#queue, scheduler, loadProgram, publish };
+    this.parts = { run, player, stepper: this.#stepper, history: this.#history, queue, scheduler, loadProgram, publish };
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
@@ -139,20 +140,21 @@ export class Session extends RunQueries {
   /** To the next moment worth telling; where none is to come by itself, a notice says so and nothing has changed. */
   async nextMoment(): Promise<void> {
     this.pause();
-    const found = await this.#player.nextMoment();
+    const found = await this.#stepper.nextMoment();
     if (found !== undefined) await this.runTo(found.frame);
   }
 
   previousMoment(): void {
-    this.#player.previousMoment();
+    this.#stepper.previousMoment();
   }
 
   /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
   setPlay(options: PlayOptions): void {
     const { from: _from, notedScenes: _notedScenes, sceneSource: _sceneSource, scenes, ...play } = options;
     this.#player.setScenes(options);
+    if (scenes !== undefined) this.#stepper.setScenes(scenes);
     this.store.setState(play);
-    if (scenes !== undefined) showRegion(this.run, this.#player, this.store);
+    if (scenes !== undefined) showRegion(this.run, this.#player, this.#stepper, this.store);
   }
 
   /** Virtual microseconds in one real second; clamped to SPEED. */
@@ -163,18 +165,18 @@ export class Session extends RunQueries {
   /** One event forward (at the head: makes it) and stop there. */
   next(): Promise<void> {
     this.pause();
-    return this.#player.next();
+    return this.#stepper.next();
   }
 
   /** One event back and stop there. */
   previous(): void {
-    this.#player.previous();
+    this.#stepper.previous();
   }
 
   /** Goes to the next or the previous key event; in an idle cluster, by one round of heartbeats. */
   stepToKeyEvent(direction: 1 | -1): Promise<void> {
     this.pause();
-    return this.#player.stepToKeyEvent(direction);
+    return this.#stepper.stepToKeyEvent(direction);
   }
 
   /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
@@ -187,17 +189,17 @@ export class Session extends RunQueries {
     if (number <= this.run.head()) return this.seek(number);
     // A pending open may put the playhead beyond the frame. The search must end then too.
     const happens: StopCondition['happens'] = (_previous, frame) => frame.number >= number;
-    return this.#player.runUntil({ name: 'frame', happens, within: Number.POSITIVE_INFINITY });
+    return this.#stepper.runUntil({ name: 'frame', happens, within: Number.POSITIVE_INFINITY });
   }
 
-  /** Forward to the first frame at which it happens, made if need be; see Player.runUntil. */
+  /** Forward to the first frame at which it happens, made if need be; see Stepper.runUntil. */
   runUntil(condition: StopCondition): Promise<void> {
-    return this.#player.runUntil(condition);
+    return this.#stepper.runUntil(condition);
   }
 
   /** Back to the last frame at which it happened. */
   runBack(condition: StopCondition): void {
-    this.#player.runBack(condition);
+    this.#stepper.runBack(condition);
   }
 
   /**
@@ -218,7 +220,7 @@ export class Session extends RunQueries {
       isGiven = await giveCommands(context, [command, ...others]);
       if (!isGiven) return;
       this.#player.endReplay();
-      await this.#player.finishManualCommand();
+      await this.#stepper.finishManualCommand();
       if (command.type === 'request') this.#followRequest(this.run.inRegion(command).region ?? 1);
       this.#player.show(this.run.head(), this.run.frames().last().time, this.store.getState().isStepping ? cursor : null);
       this.run.goLive();
@@ -413,7 +415,7 @@ export class Session extends RunQueries {
 
   /** Returns the events at which the step buttons stop: those of all regions, unless one is chosen. */
   stopEvents(): StopEvents {
-    return this.#player.stopEvents();
+    return this.#stepper.stopEvents();
   }
 
   /** Resolves when every command, step and opening requested so far is done. Workers may still be starting. */
@@ -455,7 +457,7 @@ export class Session extends RunQueries {
     const head = this.run.head();
     const cursor = this.#player.cursor();
     this.store.batch(() => {
-      showRegion(this.run, this.#player, this.store);
+      showRegion(this.run, this.#player, this.#stepper, this.store);
       const history = { canUndo: this.#history.canUndo(), canRedo: this.#history.canRedo(), isChanged: this.#history.isChanged() };
       update(this.store, { isAtStart: this.#opener.trackStart(), cursor, head, ...history, name, seed, acts: acts.length });
     });

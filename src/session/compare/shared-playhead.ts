@@ -227,7 +227,7 @@ export class SharedPlayhead {
   }
 
   #stops(side: Side): Stops {
-    return new Stops(this.#runs[side].frames().keyEvents(), side === 0 ? this.#first.player.sceneFrames() : []);
+    return new Stops(this.#runs[side].frames().keyEvents(), side === 0 ? this.#first.stepper.sceneFrames() : []);
   }
 
   async #after(side: Side, to: 'stop' | 'event', skipsRounds: boolean): Promise<FrameNumber | undefined> {

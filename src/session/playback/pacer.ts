@@ -316,22 +316,6 @@ export class Pacer {
     return { ...NO_NARRATION, ...this.#show(this.#at(cursor), cursor) };
   }
 
-  /** The next moment, looked for as far as an election timeout reaches. */
-  async after(cursor: FrameNumber, now: VirtualTime): Promise<Moment | undefined> {
-    const find = (): Moment | undefined => this.#lookahead.moments().find((moment) => moment.frame > cursor && isStepTarget(moment));
-    if (find() === undefined) await this.#lookahead.lookFar(now);
-    return find();
-  }
-
-  /** Returns true if only heartbeats follow this frame, as far as the lookahead reaches. */
-  isSteadyAfter(cursor: FrameNumber): boolean {
-    return this.#lookahead.isSteadyAfter(cursor);
-  }
-
-  before(cursor: FrameNumber): Moment | undefined {
-    return this.#lookahead.moments().findLast((moment) => moment.frame < cursor && isStepTarget(moment));
-  }
-
   /** The first moment after a frame, and the one after that. */
   #comingAfter(cursor: FrameNumber): readonly (Moment | undefined)[] {
     const moments = this.#lookahead.moments();
@@ -355,11 +339,6 @@ export class Pacer {
 
 function announcementOf({ frame }: ReplayedScene): Narration {
   return { ...NO_NARRATION, comingScene: { frame, seconds: 0 } };
-}
-
-/** Only playback tells that a request is overdue or that a transfer has expired. The step buttons do not look ahead for them. */
-function isStepTarget({ type }: Moment): boolean {
-  return type !== 'waiting' && type !== 'transfer-aborted';
 }
 
 function placeOf(moments: readonly Moment[], cursor: FrameNumber): number {

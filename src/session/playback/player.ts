@@ -7,33 +7,22 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
-import type { FrameNumber, Moment, RegionEvents, RegionScene, StopEvents, VirtualTime } from '#sim';
-import { Stops } from '#sim';
+import type { FrameNumber, RegionScene, VirtualTime } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Animate } from '../state/scheduler.ts';
-import { notify, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
+import { type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import type { Pacer } from './pacer.ts';
 import type { Partner } from './partner.ts';
-import { isSteady } from './pending.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
 import { type SceneSource, UNSETTLED } from './replay-pacer.ts';
 import type { NotedScene } from './scene-pacer.ts';
-import { type FrameTest, type StopCondition, violationNotice } from './stop-condition.ts';
-
-/** How far ahead something is looked for: no timeout of a sensible cluster is near it. Virtual time. */
-const SEARCH: VirtualTime = 60_000_000;
-
-/** Events made before the screen is told how far a search has come. */
-const EVENTS_PER_REPORT = 50;
+import { violationNotice } from './stop-condition.ts';
 
 /** Events made in one go before whoever else waits in the queue gets a turn. */
 const EVENTS_PER_TURN = 100;
-
-/** The most events that one step to a key event makes. A sleeping region may never have another. */
-const EVENTS_PER_STEP = 3_000;
 
 /** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing. */
 const PICTURES_BEHIND = 4;
@@ -63,6 +52,16 @@ export interface StartOptions {
   readonly stopsAtScene?: boolean;
 }
 
+export interface PlayerContext {
+  readonly run: Run;
+  readonly pacer: Pacer;
+  readonly store: StoreApi<SessionState>;
+  readonly queue: TaskQueue;
+  readonly breakpoints: Breakpoints;
+  /** Publishes the position to the store, the address bar and the saved state. */
+  readonly publish: () => void;
+}
+
 export class Player {
   readonly #run: Run;
   readonly #store: StoreApi<SessionState>;
@@ -81,9 +80,6 @@ export class Player {
   /** Incremented by every navigation request. A search ends when it changes. */
   #requestCount = 0;
 
-  /** The steps that are waiting in the queue or making events. */
-  #queuedSteps = 0;
-
   readonly #pacer: Pacer;
   /** The last frame that play may show now. */
   #frameLimit: FrameNumber = Number.MAX_SAFE_INTEGER;
@@ -91,21 +87,18 @@ export class Player {
   #until: FrameNumber = Number.POSITIVE_INFINITY;
   #isByUser = false;
 
-  /** Ascending by frame. */
-  #scenes: readonly RegionScene[] = [];
-
   /** Set during a comparison. */
   partner: Partner | undefined;
   /** In a comparison, the paused playhead can rest after its frame, at an event of the second run. Every move resets it. */
   restsAt: VirtualTime = 0;
 
-  constructor(run: Run, pacer: Pacer, store: StoreApi<SessionState>, queue: TaskQueue, breakpoints: Breakpoints, onMove: () => void) {
+  constructor({ run, pacer, store, queue, breakpoints, publish }: PlayerContext) {
     this.#pacer = pacer;
     this.#run = run;
     this.#breakpoints = breakpoints;
     this.#store = store;
     this.#queue = queue;
-    this.#onMove = onMove;
+    this.#onMove = publish;
   }
 
   /** The frame shown; never beyond the head, also when the run has just been made again and is shorter. */
@@ -163,14 +156,6 @@ export class Player {
     this.#pacer.setHasDestination(false, this.cursor(), this.#now);
   }
 
-  /** In manual mode, pauses and makes the events of the last command. A violation or a breakpoint stops them early. */
-  async finishManualCommand(): Promise<void> {
-    if (this.#run.frames().last().manual === undefined) return;
-    update(this.#store, { playing: false, isStepping: true });
-    const isDone = (): boolean => this.#run.frames().last().manual !== 'busy';
-    if (!isDone()) await this.#makeUntil(isDone, Number.POSITIVE_INFINITY, () => true);
-  }
-
   /** Ends a search. */
   interrupt(): void {
     this.#requestCount += 1;
@@ -183,146 +168,21 @@ export class Player {
     this.#onMove();
   }
 
-  /** The next moment worth telling; undefined, with a notice, when none is to come by itself, and when something else was asked meanwhile. */
-  async nextMoment(): Promise<Moment | undefined> {
-    const [cursor, asked] = [this.cursor(), this.#requestCount];
-    const found = await this.#pacer.after(cursor, this.now());
-    if (this.#requestCount !== asked || this.cursor() !== cursor) return undefined;
-    if (found === undefined) notify(this.#store, this.#pacer.isSteadyAfter(cursor) ? 'calm' : 'no-key-event', '');
-    return found;
+  /** Returns a function that is true until the user asks for another move, such as Play, Pause or a seek. */
+  watchForOtherMoves(): () => boolean {
+    const count = this.#requestCount;
+    return () => count === this.#requestCount;
   }
 
-  previousMoment(): void {
-    this.seek(this.#pacer.before(this.cursor())?.frame ?? 0);
-  }
-
-  setScenes({ from, scenes, notedScenes, sceneSource }: PlayOptions): void {
+  setScenes({ from, notedScenes, sceneSource }: PlayOptions): void {
     if (sceneSource !== undefined) this.#pacer.replay.source = sceneSource;
-    this.#scenes = scenes ?? this.#scenes;
     if (from !== undefined) this.#pacer.setFirstScene(from);
     if (notedScenes !== undefined) this.#pacer.setNotedScenes(notedScenes);
-  }
-
-  /** Returns the region that the step is about. Playback changes the region only when it has passed a scene since the frame `since`. */
-  followedRegion(since: FrameNumber): number | undefined {
-    if (!this.#isPlaying()) return this.#followedEvents()?.regionAt(this.cursor(), this.#scenes);
-    const scene = this.#scenes.findLast(({ frame }) => frame > since && frame <= this.cursor());
-    return scene && (scene.region ?? 1);
-  }
-
-  stopEvents(): StopEvents {
-    return this.#followedEvents() ?? this.#run.frames().keyEvents();
-  }
-
-  #followedEvents(): RegionEvents | undefined {
-    return this.#store.getState().chosenRegion === null ? this.#run.frames().regionEvents() : undefined;
   }
 
   setSpeed(microsPerSecond: number): void {
     this.#store.setState({ speed: clampSpeed(microsPerSecond) });
     this.#onMove();
-  }
-
-  /** One event forward; at the head it is made. */
-  async next(): Promise<void> {
-    if (this.partner !== undefined) return this.partner.step(1, 'event');
-    if (this.#queuedSteps === 0 && !this.isAtHead() && !this.#isRebuilding()) return this.#stepTo(this.#nextInRegion(1));
-    return this.#enqueueStep(async () => {
-      if (!this.isAtHead()) return this.#stepTo(this.#nextInRegion(1));
-      const last = this.#run.head() + EVENTS_PER_TURN;
-      let result = await this.#run.step();
-      while (result === 'stepped' && this.#isElsewhere(this.#run.head()) && this.#run.head() < last) result = await this.#run.step();
-      if (result !== 'quiet') this.#stepTo(this.#run.head());
-    });
-  }
-
-  /** One event back. */
-  previous(): void {
-    if (this.partner !== undefined) void this.partner.step(-1, 'event');
-    else if (this.#queuedSteps === 0) this.#stepTo(this.#nextInRegion(-1));
-    else void this.#enqueueStep(() => this.#stepTo(this.#nextInRegion(-1)));
-  }
-
-  /** Goes to the adjacent stop: a scene, a key event or a round of heartbeats. */
-  async stepToKeyEvent(direction: 1 | -1): Promise<void> {
-    if (this.partner !== undefined) return this.partner.step(direction, 'stop');
-    const needsLookahead = (): boolean => direction === 1 && this.#mayLeaveIdleRounds();
-    if (this.#queuedSteps === 0 && !this.#isRebuilding() && !needsLookahead() && this.#stepWithinRun(direction)) return;
-    await this.#enqueueStep(async () => {
-      const request = this.#requestCount;
-      const expectsKeyEvent = needsLookahead() && (await this.#pacer.after(this.cursor(), this.now())) !== undefined;
-      if (request === this.#requestCount && !this.#stepWithinRun(direction, expectsKeyEvent)) await this.#stepBeyondRun(expectsKeyEvent);
-    });
-  }
-
-  #stops(): Stops {
-    return new Stops(this.stopEvents(), this.sceneFrames());
-  }
-
-  sceneFrames(): readonly FrameNumber[] {
-    return this.#scenes.map(({ frame }) => frame);
-  }
-
-  /** True at an idle round after which the run knows of no key event, although one may follow. A healthy cluster stays idle, so it needs no lookahead. */
-  #mayLeaveIdleRounds(): boolean {
-    const frames = this.#run.frames();
-    const frame = frames.at(this.cursor());
-    const isHealthy = isSteady(frame) && frame.links.length === 0 && frame.nodes.every(({ health }) => health === 'up');
-    return frames.keyEvents().isIdleRound(frame.number) && !isHealthy && !this.#stops().hasSubjectAfter(frame.number);
-  }
-
-  /** Queues a step, so that presses that arrive while events are being made take effect afterwards, in their order. */
-  #enqueueStep(step: () => Promise<void> | void): Promise<void> {
-    this.#queuedSteps += 1;
-    return this.#queue.enqueue(async () => {
-      try {
-        await step();
-      } finally {
-        this.#queuedSteps -= 1;
-      }
-    });
-  }
-
-  /** Returns false if the run has not reached the key event yet. A breakpoint on the way stops the step. */
-  #stepWithinRun(direction: 1 | -1, expectsKeyEvent: boolean = false): boolean {
-    const from = this.cursor();
-    const to = direction === 1 ? this.#stops().after(from, expectsKeyEvent) : this.#stops().before(from);
-    if (to === undefined || to > this.#run.head()) return false;
-    this.#stepTo(direction === 1 ? (this.stopWithin(from, to - 1) ?? to) : to);
-    return true;
-  }
-
-  async #stepBeyondRun(expectsKeyEvent: boolean): Promise<void> {
-    const [request, last] = [this.#requestCount, this.#run.head() + EVENTS_PER_STEP];
-    while (this.#run.head() < last && (await this.#run.step()) !== 'quiet') {
-      if (request !== this.#requestCount || this.#stepWithinRun(1, expectsKeyEvent)) return;
-      await this.#run.yieldIfDue();
-    }
-    if (request !== this.#requestCount) return;
-    this.#stepTo(this.#run.head());
-    if (this.#run.head() >= last) notify(this.#store, 'no-key-event', '');
-  }
-
-  /** A step during a rebuild waits for it, because the command that caused it will move the playhead. */
-  #isRebuilding(): boolean {
-    return this.#store.getState().status === 'busy';
-  }
-
-  #stepTo(number: FrameNumber): void {
-    this.seek(number, this.cursor());
-  }
-
-  /** The next frame that way in which something happens in the region that its step shows. */
-  #nextInRegion(way: 1 | -1): FrameNumber {
-    let number = this.cursor() + way;
-    while (number > 0 && number < this.#run.head() && this.#isElsewhere(number)) number += way;
-    return number;
-  }
-
-  #isElsewhere(number: FrameNumber): boolean {
-    const { event, regions } = this.#run.frames().at(number);
-    const region = this.#followedEvents()?.regionAt(number, this.#scenes);
-    return region === undefined ? event.type === 'elsewhere' : regions?.[region - 1]?.number !== number;
   }
 
   /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
@@ -331,72 +191,6 @@ export class Player {
     this.#store.setState({ playing: false });
     const frame = this.#run.frames().at(Math.floor(number));
     this.show(frame.number, frame.time, steppedFrom);
-  }
-
-  /**
-   * Goes forward to the first frame at which it happens: known frames are looked through at once, then events are made until it comes.
-   * Where it does not come in time, the playhead stays at the end and a notice says so. Anything else that is asked for ends the search.
-   */
-  async runUntil(condition: StopCondition): Promise<void> {
-    this.#store.setState({ playing: false, notice: null });
-    if (this.#findForward(condition)) return;
-    this.#requestCount += 1;
-    const mine = this.#requestCount;
-    await this.#queue.enqueue(() => this.#search(condition, () => mine === this.#requestCount));
-  }
-
-  /** Goes back to the last frame before this one at which it happened; a notice when there is none. */
-  runBack({ name, happens }: StopCondition): void {
-    this.#requestCount += 1;
-    this.#store.setState({ playing: false, notice: null });
-    const frames = this.#run.frames();
-    let number = this.cursor() - 1;
-    while (number > 0 && !happens(frames.at(number - 1), frames.at(number))) number -= 1;
-    if (number <= 0) return notify(this.#store, 'not-before', name);
-    this.seek(number);
-  }
-
-  /** True when the search ends among the frames that are known. */
-  #findForward({ happens }: StopCondition): boolean {
-    const frames = this.#run.frames();
-    const from = this.cursor();
-    let number = from + 1;
-    while (number <= frames.head() && !happens(frames.at(number - 1), frames.at(number))) number += 1;
-    const stopped = this.stopWithin(from, Math.min(number, frames.head()));
-    if (stopped !== undefined) this.seek(stopped);
-    else if (number <= frames.head()) this.seek(number);
-    return stopped !== undefined || number <= frames.head();
-  }
-
-  async #search(condition: StopCondition, shouldContinue: () => boolean): Promise<void> {
-    if (!shouldContinue() || this.#findForward(condition)) return;
-    const until = this.#run.frames().last().time + (condition.within ?? SEARCH);
-    update(this.#store, { lookingFor: condition.name });
-    const found = await this.#makeUntil(condition.happens, until, shouldContinue);
-    update(this.#store, { lookingFor: null });
-    if (!shouldContinue()) return;
-    this.seek(this.#run.head());
-    const { code, detail } = condition.notice ?? { code: 'not-within', detail: condition.name };
-    if (!found && this.#store.getState().notice === null) notify(this.#store, code, detail);
-  }
-
-  /** Makes events until one is as wanted; false when none was up to `until`, or something else stopped the search. */
-  async #makeUntil(happens: FrameTest, until: VirtualTime, shouldContinue: () => boolean): Promise<boolean> {
-    for (let made = 1; shouldContinue(); made += 1) {
-      const due = this.#run.horizon();
-      if (Number.isFinite(due) && due > until) return false;
-      const result = await this.#run.step();
-      const frames = this.#run.frames();
-      const head = frames.head();
-      if (result === 'quiet') return false;
-      if (result === 'stepped') {
-        const stopped = shouldContinue() && this.stopWithin(head - 1, head) !== undefined;
-        if (stopped || happens(frames.at(head - 1), frames.last())) return true;
-      }
-      if (made % EVENTS_PER_REPORT === 0) this.#onMove();
-      await this.#run.yieldIfDue();
-    }
-    return false;
   }
 
   /**

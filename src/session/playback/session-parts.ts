@@ -6,6 +6,7 @@ import type { Scheduler } from '../state/scheduler.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
 import type { RunPosition } from './partner.ts';
 import type { Player } from './player.ts';
+import type { Stepper } from './stepper.ts';
 
 export interface ComparisonHistory {
   /** Returns, once, the positions of both runs in the revision that undo or redo has just restored. */
@@ -17,6 +18,7 @@ export interface ComparisonHistory {
 export interface SessionParts {
   readonly run: RegionRun;
   readonly player: Player;
+  readonly stepper: Stepper;
   readonly history: ComparisonHistory;
   readonly queue: TaskQueue;
   readonly scheduler: Scheduler;
