@@ -20,7 +20,8 @@ import { Opener, type OpenOptions } from './opening/opener.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
 import { RunLookahead } from './playback/lookahead.ts';
 import { Pacer } from './playback/pacer.ts';
-import { Player, type PlayOptions, type StartOptions } from './playback/player.ts';
+import type { StartOptions } from './playback/plan.ts';
+import { Player, type PlayOptions } from './playback/player.ts';
 import type { SessionParts } from './playback/session-parts.ts';
 import { showRegion } from './playback/shown-region.ts';
 import { Stepper } from './playback/stepper.ts';
@@ -58,6 +59,7 @@ export class Session extends RunQueries {
   readonly #unsubscribers: readonly (() => void)[];
   readonly #queue: TaskQueue;
   protected readonly run: RegionRun;
+  readonly #pacer: Pacer;
   readonly #player: Player;
   readonly #stepper: Stepper;
   readonly #history: History;
@@ -84,8 +86,8 @@ export class Session extends RunQueries {
     const queue = this.#queue;
     const publish = (): void => this.#publish();
     const lookahead = new RunLookahead(run, scheduler);
-    const pacer = new Pacer(lookahead, () => scheduler.millis());
-    const player = new Player({ run, pacer, store, queue, breakpoints, publish });
+    this.#pacer = new Pacer(lookahead, () => scheduler.millis());
+    const player = new Player({ run, pacer: this.#pacer, store, queue, breakpoints, publish });
     this.#player = player;
     this.#stepper = new Stepper({ run, player, lookahead, store, queue, publish });
     this.#history = new History(this.run, this.#player, this.store);
@@ -151,7 +153,7 @@ export class Session extends RunQueries {
   /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
   setPlay(options: PlayOptions): void {
     const { from: _from, notedScenes: _notedScenes, sceneSource: _sceneSource, scenes, ...play } = options;
-    this.#player.setScenes(options);
+    this.#pacer.setScenes(options);
     if (scenes !== undefined) this.#stepper.setScenes(scenes);
     this.store.setState(play);
     if (scenes !== undefined) showRegion(this.run, this.#player, this.#stepper, this.store);

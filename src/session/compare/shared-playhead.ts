@@ -7,10 +7,10 @@ import type { RuleScene } from '#scenario';
 import { type Alignment, type FrameNumber, mapPair, otherSide, type Pair, SIDES, type Side, Stops, type VirtualTime } from '#sim';
 import { RunLookahead } from '../playback/lookahead.ts';
 import { Pacer } from '../playback/pacer.ts';
+import type { Plan } from '../playback/plan.ts';
 import { publishNarration } from '../playback/publish-narration.ts';
 import type { SessionParts } from '../playback/session-parts.ts';
 import type { RegionRun } from '../run/region-run.ts';
-import type { Narration } from '../state/narration.ts';
 import { type SessionStore, update } from '../state/store.ts';
 import { SceneTransition } from './scene-transition.ts';
 
@@ -25,8 +25,8 @@ export class SharedPlayhead {
   readonly #pacer: Pacer;
   /** The harm of a rule's pair. A link or a scene names only its first frame. */
   readonly #harm: Pair<FrameNumber> | undefined;
-  /** The second run's narration for this animation frame. */
-  #paced: Narration | undefined;
+  /** The second run's plan for this animation frame. */
+  #plan: Plan | undefined;
   /** The first run's position when the second was last placed. */
   #followed = { cursor: -1, now: -1, playing: false };
   #isMoving = false;
@@ -182,9 +182,10 @@ export class SharedPlayhead {
     this.#followed = { cursor, now, playing: true };
     this.#stores[1].batch(() => {
       this.#showSecond(second, null);
-      if (isStart) this.#pacer.begin(second, this.secondNow());
-      const paced = isStart ? undefined : this.#paced;
-      if (isStart || paced) publishNarration(this.#stores[1], paced ? this.#pacer.arrive(second, paced) : this.#pacer.telling(second));
+      if (isStart) {
+        this.#pacer.restart(second, this.secondNow());
+        publishNarration(this.#stores[1], this.#pacer.pausedNarration(second));
+      } else if (this.#plan !== undefined) publishNarration(this.#stores[1], this.#pacer.arrive(second, this.#plan));
     });
     update(this.#stores[0], { versusStep: null });
   }
@@ -193,10 +194,10 @@ export class SharedPlayhead {
   pace(wanted: VirtualTime, isCalm: boolean, seconds: number): VirtualTime {
     const [first, second] = this.frames();
     const now = this.secondNow();
-    const reach = this.#pacer.advance(second, now, seconds, this.#stores[1].getState());
-    this.#paced = reach;
-    if (reach.calm || this.#alignment.delayAt(0, first) === undefined) return wanted;
-    const own = this.#first.player.now() + (reach.time - now);
+    const plan = this.#pacer.advance(second, now, seconds, this.#stores[1].getState());
+    this.#plan = plan;
+    if (plan.narration.calm || this.#alignment.delayAt(0, first) === undefined) return wanted;
+    const own = this.#first.player.now() + (plan.time - now);
     return isCalm ? own : Math.min(wanted, own);
   }
 

@@ -206,7 +206,7 @@ test('on the way to the first moment an election timeout takes a second; between
       timeOf: () => 0,
     };
     const film = new Pacer(foresight);
-    film.begin(10, 0);
+    film.restart(10, 0);
     // What the first one says has been read.
     film.advance(10, 0, 60);
     return (film.advance(10, 50 * election, 0.01).time - 50 * election) / 0.01;
@@ -226,10 +226,10 @@ test('a calm cluster stays calm while the lookahead lags', () => {
     quietAfter: () => 0,
     timeOf: () => 0,
   });
-  pacer.begin(10, 0);
-  expect(pacer.advance(10, 0, 0.01).calm).toBe(true);
+  pacer.restart(10, 0);
+  expect(pacer.advance(10, 0, 0.01).narration.calm).toBe(true);
   known = pace.election;
-  expect(pacer.advance(10, 1, 0.01).calm).toBe(true);
+  expect(pacer.advance(10, 1, 0.01).narration.calm).toBe(true);
 });
 
 test('on the way to a distant scene, idle heartbeats are skipped, and the cluster is never called calm', async () => {

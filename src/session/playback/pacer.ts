@@ -9,9 +9,10 @@ import { type Narration, NO_NARRATION } from '../state/narration.ts';
 import { HeadlineAge } from './headline-age.ts';
 import { Holds, JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
+import { type Goal, isDestination, NO_LIMIT, type Plan, type Reach, withoutDestination } from './plan.ts';
 import { readingSeconds, type ShownText } from './reading-time.ts';
-import { type ReplayedScene, ReplayPacer } from './replay-pacer.ts';
-import { type NotedScene, type Reach, ScenePacer } from './scene-pacer.ts';
+import { type ReplayedScene, ReplayPacer, type SceneSource } from './replay-pacer.ts';
+import { type NotedScene, ScenePacer } from './scene-pacer.ts';
 
 /** The top speed before the first moment, in minimum election timeouts per second. It is low so that the timers can be watched. */
 const FIRST_TOP = 1;
@@ -43,6 +44,12 @@ const CONSEQUENCE_FLIGHTS = 1.5;
 
 type Pacing = Pick<Narration, 'leap' | 'isPast' | 'isPrelude' | 'calm'>;
 
+export interface PacedScenes {
+  readonly from?: FrameNumber;
+  readonly notedScenes?: readonly NotedScene[];
+  readonly sceneSource?: SceneSource;
+}
+
 export class Pacer {
   readonly #lookahead: Lookahead;
   #moment: Moment | null = null;
@@ -60,25 +67,24 @@ export class Pacer {
   /** The time at which playback started. It stands in for the previous moment until there is one. */
   #began: VirtualTime = 0;
   #playedFrom: FrameNumber = 0;
-  /** Playback will stop by itself at a coming frame, such as a scene. */
-  #hasDestination = false;
+  #goal: Goal = { type: 'none' };
   readonly #age = new HeadlineAge();
   readonly #holds = new Holds();
   readonly #scenes: ScenePacer;
-  readonly replay: ReplayPacer;
+  readonly #replay: ReplayPacer;
   /** The scene whose first command is being announced. */
   #announced: ReplayedScene | undefined;
 
   constructor(lookahead: Lookahead, millis: () => number = () => 0) {
     this.#lookahead = lookahead;
     this.#scenes = new ScenePacer(lookahead, millis);
-    this.replay = new ReplayPacer(lookahead);
+    this.#replay = new ReplayPacer(lookahead);
   }
 
   /** Restarts the headline after a seek or a command. */
-  begin(cursor: FrameNumber, now: VirtualTime): void {
+  restart(cursor: FrameNumber, now: VirtualTime): void {
     this.#scenes.begin(cursor, now);
-    this.replay.begin(cursor);
+    this.#replay.begin(cursor);
     this.#announced = undefined;
     this.#began = now;
     this.#leap = { micros: 0, left: 0 };
@@ -98,15 +104,32 @@ export class Pacer {
   /** Call it when playback starts after a pause. `hasRead`: the user has asked to go on from the text on the screen. */
   resume(cursor: FrameNumber, now: VirtualTime, hasRead: boolean): void {
     this.#scenes.resume();
-    this.replay.resume(cursor);
+    this.#replay.resume(cursor);
     this.#holds.forgetRepetition();
     if (hasRead) this.#scenes.markAsRead(cursor);
     if (hasRead && this.#scenes.isLast(cursor)) this.#leaveLastScene(cursor, now);
-    else this.begin(cursor, now);
+    else this.restart(cursor, now);
   }
 
-  isAtConclusion(): boolean {
-    return this.#scenes.isAtConclusion();
+  endsAtThisScene(): boolean {
+    return withoutDestination(this.#goal).type === 'conclusion' && this.#scenes.isAtConclusion();
+  }
+
+  destination(cursor: FrameNumber): FrameNumber {
+    if (this.#goal.type === 'frame') return this.#goal.frame;
+    return this.#goal.type === 'next-scene' ? this.replayedSceneFrame(cursor) : NO_LIMIT;
+  }
+
+  replayedSceneFrame(cursor: FrameNumber): FrameNumber {
+    return this.#replay.comingScene(cursor, this.#goal)?.frame ?? NO_LIMIT;
+  }
+
+  endReplay(): void {
+    this.#replay.goLive();
+  }
+
+  dropDestination(cursor: FrameNumber, now: VirtualTime): void {
+    this.setGoal(withoutDestination(this.#goal), cursor, now);
   }
 
   /** Notes the moment that is shown, and returns the part of the narration that describes it. */
@@ -123,32 +146,35 @@ export class Pacer {
     };
   }
 
-  setFirstScene(firstScene: FrameNumber): void {
-    this.#firstScene = firstScene;
-  }
-
-  setNotedScenes(scenes: readonly NotedScene[]): void {
-    this.#scenes.setScenes(scenes);
+  setScenes({ from, notedScenes, sceneSource }: PacedScenes): void {
+    if (from !== undefined) this.#firstScene = from;
+    if (notedScenes !== undefined) this.#scenes.setScenes(notedScenes);
+    if (sceneSource !== undefined) this.#replay.source = sceneSource;
   }
 
   /** A user who asks for a later frame, such as the next scene, has finished reading. */
-  setHasDestination(hasDestination: boolean, cursor: FrameNumber, now: VirtualTime): void {
-    this.#hasDestination = hasDestination;
+  setGoal(goal: Goal, cursor: FrameNumber, now: VirtualTime): void {
+    this.#goal = goal;
     this.#scenes.visit(undefined);
-    if (hasDestination) this.#scenes.moveOn(cursor, now);
+    if (isDestination(goal)) this.#scenes.moveOn(cursor, now);
   }
 
   /** Returns how far the playhead may move in `seconds` of real time, and the narration for that stretch. */
-  advance(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText = {}): Reach & Narration {
+  advance(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText = {}): Plan {
+    const { time, lastFrame, ...narration } = this.#advance(cursor, now, seconds, shownText);
+    return { time, lastFrame, narration };
+  }
+
+  #advance(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText): Reach & Narration {
     const known = this.#lookahead.look(now);
     const prelude = this.#prelude(cursor);
     if (prelude > 0) {
       const time = now + (prelude / PRELUDE.seconds) * seconds;
-      return { ...NO_NARRATION, time, most: this.#firstScene, leap: prelude, isPast: true, isPrelude: true };
+      return { ...NO_NARRATION, time, lastFrame: this.#firstScene, leap: prelude, isPast: true, isPrelude: true };
     }
     this.#followReplay(cursor);
     if (this.#announced !== undefined)
-      return { ...this.replay.approach(this.#announced, now, seconds), ...announcementOf(this.#announced) };
+      return { ...this.#replay.approach(this.#announced, now, seconds), ...announcementOf(this.#announced) };
     if (this.#scenes.isInCharge(cursor)) return this.#throughScenes(cursor, now, seconds, shownText);
     const moment = this.#at(cursor);
     const [next, after] = this.#comingAfter(cursor);
@@ -162,7 +188,7 @@ export class Pacer {
     this.#holds.pass(seconds);
     this.#holdIfDue(moment, cursor);
     const shown = this.#show(moment, cursor);
-    if (shown.isStill) return { time: now, most: cursor, ...shown, ...this.#leapOf(0, seconds), isPrelude: false, calm: false };
+    if (shown.isStill) return { time: now, lastFrame: cursor, ...shown, ...this.#leapOf(0, seconds), isPrelude: false, calm: false };
     const isKnown = next !== undefined || known >= now + 2 * pace.election;
     if (next === undefined && isKnown) return { ...shown, ...this.#afterLastMoment(cursor, now, seconds, unread > 0) };
     // What is not known yet may be near.
@@ -176,8 +202,8 @@ export class Pacer {
     const time = Math.max(now + speed * seconds, unread === 0 ? this.#throughSilence(cursor, now, seconds) : now);
     const leap = this.#leapOf(speed > LEAP * speedAt(pace, 0, 0) && next !== undefined ? back + ahead : 0, seconds);
     const end = (unread > 0 ? next : after)?.frame ?? Number.MAX_SAFE_INTEGER;
-    const most = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome), this.#lastFrameOfHeadline(cursor));
-    const reach = this.#upToHold({ time, most }, [moment, next]);
+    const lastFrame = Math.min(end - 1, this.#lastFrameOfOutcome(cursor, isReadingOutcome), this.#lastFrameOfHeadline(cursor));
+    const reach = this.#upToHold({ time, lastFrame }, [moment, next]);
     // The lookahead may lag for a few animation frames, which must not make the text blink.
     return { ...reach, ...shown, ...leap, isPrelude: false, calm: this.#isCalm && this.#wasRead && next === undefined };
   }
@@ -192,12 +218,12 @@ export class Pacer {
   #throughScenes(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText): Reach & Narration {
     const reach = this.#scenes.advance(cursor, now, seconds, shownText);
     if (!this.#scenes.isInCharge(cursor)) this.#leaveLastScene(cursor, now);
-    return { ...reach, ...this.playingAt(cursor) };
+    return { ...reach, ...this.arrive(cursor) };
   }
 
   /** The scene has told what happened up to its frame, so the latest moment gets neither a headline nor a hold. */
   #leaveLastScene(cursor: FrameNumber, now: VirtualTime): void {
-    this.begin(cursor, now);
+    this.restart(cursor, now);
     this.#playedFrom = cursor + 1;
     this.#holds.restart(cursor, null);
     // A series of failed elections goes on.
@@ -210,8 +236,8 @@ export class Pacer {
     const pace = this.#lookahead.pace();
     const back = now - Math.max(this.#moment?.time ?? this.#began, 0);
     const quiet = this.#lookahead.quietAfter(cursor);
-    const hasLostScene = this.replay.isBoundForScene && this.replay.comingScene(cursor) === undefined;
-    const isHurrying = this.#hasDestination && !hasLostScene && this.#wasRead;
+    const hasLostScene = this.#goal.type === 'next-scene' && this.#replay.comingScene(cursor, this.#goal) === undefined;
+    const isHurrying = isDestination(this.#goal) && !hasLostScene && this.#wasRead;
     const idle = isHurrying ? Math.max(0, Math.min(back, now - this.#began) - TO_SCENE.heartbeats * pace.heartbeat) : 0;
     const leap = this.#wasRead && quiet > 2 * pace.election ? quiet : 0;
     const hasConsequences = this.#moment !== null && leap === 0 && back < CONSEQUENCE_FLIGHTS * pace.flight;
@@ -221,9 +247,9 @@ export class Pacer {
     // A moment may lie just beyond what is known.
     const skipped = isReading ? 0 : Math.min(TO_SCENE.growth * idle * seconds, pace.election);
     this.#isCalm = this.#wasRead && leap === 0 && !isHurrying;
-    const most = Math.min(this.#lastFrameOfOutcome(cursor, isReading && this.#wasRead), this.#lastFrameOfHeadline(cursor));
+    const lastFrame = Math.min(this.#lastFrameOfOutcome(cursor, isReading && this.#wasRead), this.#lastFrameOfHeadline(cursor));
     return {
-      ...this.#upToHold({ time: now + speed * seconds + skipped, most }, [this.#moment]),
+      ...this.#upToHold({ time: now + speed * seconds + skipped, lastFrame }, [this.#moment]),
       ...this.#leapOf(isReading ? 0 : Math.max(leap, idle), seconds),
       isPrelude: false,
       calm: this.#isCalm,
@@ -238,19 +264,19 @@ export class Pacer {
 
   /** A scene of the replay waits until the headline before it has been read. */
   #lastFrameOfHeadline(cursor: FrameNumber): FrameNumber {
-    const scene = this.#wasRead ? undefined : this.replay.comingScene(cursor);
+    const scene = this.#wasRead ? undefined : this.#replay.comingScene(cursor, this.#goal);
     return scene === undefined ? Number.MAX_SAFE_INTEGER : scene.frame - 1;
   }
 
   /** Begins or ends the announcement of a replayed command, and hands a scene that is due to `ScenePacer`. */
   #followReplay(cursor: FrameNumber): void {
-    const reached = this.replay.arrive(cursor);
-    if (this.#announced !== undefined && cursor >= this.#announced.start) this.begin(cursor, this.#lookahead.timeOf(cursor));
+    const reached = this.#replay.arrive(cursor, this.#goal);
+    if (this.#announced !== undefined && cursor >= this.#announced.start) this.restart(cursor, this.#lookahead.timeOf(cursor));
     if (reached !== undefined) return this.#scenes.visit(reached);
-    const scene = this.replay.comingScene(cursor);
+    const scene = this.#replay.comingScene(cursor, this.#goal);
     if (scene === undefined || this.#announced !== undefined) return;
     if (!this.#scenes.isInCharge(cursor) && this.#isIdleBefore(scene, cursor)) this.#announced = scene;
-    else if (this.replay.isBoundForScene) this.#scenes.visit({ frame: scene.frame, letters: 0 });
+    else if (this.#goal.type === 'next-scene') this.#scenes.visit({ frame: scene.frame, letters: 0 });
   }
 
   #isIdleBefore({ start, followsResult }: ReplayedScene, cursor: FrameNumber): boolean {
@@ -274,9 +300,11 @@ export class Pacer {
   }
 
   /** Shortens a reach so that the playhead stops exactly at the next hold in these moments. */
-  #upToHold({ time, most }: Reach, moments: readonly (Moment | null | undefined)[]): Reach {
+  #upToHold({ time, lastFrame }: Reach, moments: readonly (Moment | null | undefined)[]): Reach {
     const hold = this.#holds.next(moments, this.#lookahead.nodeCount());
-    return hold === undefined ? { time, most } : { time: Math.min(time, hold.time + JUST_AFTER), most: Math.min(most, hold.frame) };
+    return hold === undefined
+      ? { time, lastFrame }
+      : { time: Math.min(time, hold.time + JUST_AFTER), lastFrame: Math.min(lastFrame, hold.frame) };
   }
 
   #holdIfDue(moment: Moment | null, cursor: FrameNumber): void {
@@ -284,10 +312,12 @@ export class Pacer {
   }
 
   /** Returns the narration for the frame that the playhead has reached, so that its headline appears in the same animation frame. */
-  arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Narration): Narration {
+  arrive(cursor: FrameNumber, plan?: Plan): Narration {
     this.#followReplay(cursor);
     if (this.#announced !== undefined) return announcementOf(this.#announced);
     if (this.#isAmongScenes(cursor)) return this.#scenes.arrive(cursor);
+    if (plan === undefined) return this.pausedNarration(cursor);
+    const { moment, leap, isPast, isPrelude, calm } = plan.narration;
     const here = this.#prelude(cursor) > 0 ? moment : this.#at(cursor);
     if (!isPrelude) this.#holdIfDue(here, cursor);
     const shown = this.#show(here, cursor);
@@ -305,14 +335,7 @@ export class Pacer {
     return this.#scenes.isInCharge(cursor) && this.#prelude(cursor) === 0;
   }
 
-  /** Returns the narration with which playback starts or continues at this frame. */
-  playingAt(cursor: FrameNumber): Narration {
-    this.#followReplay(cursor);
-    if (this.#announced !== undefined) return announcementOf(this.#announced);
-    return this.#isAmongScenes(cursor) ? this.#scenes.arrive(cursor) : this.telling(cursor);
-  }
-
-  telling(cursor: FrameNumber): Narration {
+  pausedNarration(cursor: FrameNumber): Narration {
     return { ...NO_NARRATION, ...this.#show(this.#at(cursor), cursor) };
   }
 

@@ -1,8 +1,8 @@
 /**
- * Moves the playhead: play, pause, step and seek.
+ * Plays a run. In each animation frame the player asks the pacer how far it may go, moves the playhead, and asks the run for any events
+ * that are missing. `#tick` is that loop.
  *
- * The playhead is a virtual time; the frame shown is the last one at or before it. It lies between two events only during playback, so that
- * a paused step has one picture however it was reached. Looking at known frames never waits; new ones are made in the session's queue.
+ * The playhead is a virtual time, and the cursor is the number of the last frame at or before it, which the page shows.
  */
 
 import type { StoreApi } from 'zustand/vanilla';
@@ -13,43 +13,30 @@ import type { Animate } from '../state/scheduler.ts';
 import { type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
 import type { Breakpoints } from './breakpoints.ts';
-import type { Pacer } from './pacer.ts';
+import type { PacedScenes, Pacer } from './pacer.ts';
 import type { Partner } from './partner.ts';
+import { goalOf, NO_LIMIT, type Plan, type StartOptions } from './plan.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
-import { type SceneSource, UNSETTLED } from './replay-pacer.ts';
-import type { NotedScene } from './scene-pacer.ts';
 import { violationNotice } from './stop-condition.ts';
 
-/** Events made in one go before whoever else waits in the queue gets a turn. */
-const EVENTS_PER_TURN = 100;
+/** Playback computes at most this many events in one task, so that the other tasks in the queue get their turn. */
+const EVENTS_PER_TASK = 100;
 
-/** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing. */
-const PICTURES_BEHIND = 4;
+/** While playback waits for the nodes, only one in this many animation frames is published, because rendering delays their replies. */
+const PUBLISH_EVERY = 4;
 
-/** After a node's boot, the playhead rests this long before the next event, so that playback does not begin with a long wait. */
+/** After a node has booted, the paused playhead rests this long before the next event, so that Play does not begin with a long wait. */
 const LEAD_IN: VirtualTime = 20_000;
 
-export interface PlayOptions {
+/** The settings of `Session.setPlay`. `SessionState` explains the first four. */
+export interface PlayOptions extends PacedScenes {
   readonly byMeaning?: boolean;
   readonly tempo?: number;
   readonly headlineLetters?: number;
   readonly sentenceLetters?: number;
-  /** The frame of the first scene. */
-  readonly from?: FrameNumber;
   /** All scenes, at which the step buttons stop too. */
   readonly scenes?: readonly RegionScene[];
-  /** The scenes at which Auto speed holds until their notes have been read. */
-  readonly notedScenes?: readonly NotedScene[];
-  /** The scenes of the user's commands. */
-  readonly sceneSource?: SceneSource;
-}
-
-export interface StartOptions {
-  /** The user's own Play leaves the scene shown at once, and stops at the last scene. */
-  readonly isByUser?: boolean;
-  /** Playback stops at the next scene of the user's commands, whose frame may not be known yet. */
-  readonly stopsAtScene?: boolean;
 }
 
 export interface PlayerContext {
@@ -62,241 +49,261 @@ export interface PlayerContext {
   readonly publish: () => void;
 }
 
+/**
+ * Owns the playhead and the animation loop, and pauses at breakpoints and violations. Whether it is playing is `playing` in the store,
+ * where the run and the UI can also stop it.
+ *
+ * Invariants:
+ * - The playhead never passes an event that the nodes have not handled yet. If they are slow, virtual time waits for them.
+ * - While paused, the playhead's time depends on the frame and not on how the user reached it, so a step looks the same as a link to it.
+ * - Playback has at most one task in the queue that computes events, and `#wantedTime` is set exactly while it has.
+ */
 export class Player {
   readonly #run: Run;
+  readonly #pacer: Pacer;
   readonly #store: StoreApi<SessionState>;
   readonly #queue: TaskQueue;
   readonly #breakpoints: Breakpoints;
-  /** Publishes the position to the store, the address bar and the saved state. */
-  readonly #onMove: () => void;
+  readonly #publish: () => void;
+
+  /** The playhead during playback. */
   #now: VirtualTime = 0;
-  /** What `store.cursor` will be told at the next publishing; ahead of it within one tick. */
+  /** The store's `cursor` lags behind this one until the position is published. */
   #cursor: FrameNumber = 0;
-  #extending = false;
-  /** Consecutive animation frames in which the position was not published. */
-  #skippedUpdates = 0;
-  /** Virtual time up to which play asks for events. */
-  #wanted: VirtualTime = 0;
-  /** Incremented by every navigation request. A search ends when it changes. */
-  #requestCount = 0;
+  /** The `lastFrame` of the latest plan. It also applies between animation frames, when a node's reply moves the playhead. */
+  #plannedLastFrame: FrameNumber = NO_LIMIT;
+  /** The time up to which playback has asked the run for events. */
+  #wantedTime: VirtualTime | undefined;
+  /** The number of consecutive animation frames in which the position was not published. */
+  #unpublishedTicks = 0;
+  /** Counts the moves that the user has asked for. */
+  #moveCount = 0;
 
-  readonly #pacer: Pacer;
-  /** The last frame that play may show now. */
-  #frameLimit: FrameNumber = Number.MAX_SAFE_INTEGER;
-  /** Where play stops by itself; infinite: nowhere. */
-  #until: FrameNumber = Number.POSITIVE_INFINITY;
-  #isByUser = false;
-
-  /** Set during a comparison. */
+  /** The second run of a comparison, if there is one. */
   partner: Partner | undefined;
-  /** In a comparison, the paused playhead can rest after its frame, at an event of the second run. Every move resets it. */
+  /** In a comparison, the paused playhead can rest after its frame, at an event of the second run. Every move resets this time to 0. */
   restsAt: VirtualTime = 0;
 
   constructor({ run, pacer, store, queue, breakpoints, publish }: PlayerContext) {
-    this.#pacer = pacer;
     this.#run = run;
-    this.#breakpoints = breakpoints;
+    this.#pacer = pacer;
     this.#store = store;
     this.#queue = queue;
-    this.#onMove = publish;
+    this.#breakpoints = breakpoints;
+    this.#publish = publish;
   }
 
-  /** The frame shown; never beyond the head, also when the run has just been made again and is shorter. */
+  /** Returns the number of the frame shown. That frame always exists, even if the run has just been replaced by a shorter one. */
   cursor(): FrameNumber {
     return Math.min(this.#cursor, this.#run.head());
   }
 
-  /** The playhead's virtual time in microseconds. During playback it lies between frames and is not whole. */
-  now(): VirtualTime {
-    return this.#isPlaying() ? this.#now : this.#restingTime();
-  }
-
-  #restingTime(): VirtualTime {
-    const frames = this.#run.frames();
-    const { number, time, event } = frames.at(this.cursor());
-    const next = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
-    // A first visit watches the timers run down while it reads the introduction.
-    const { sentenceLetters = 0 } = this.#store.getState();
-    const leadsIn = event.type === 'boot' && Number.isFinite(next) && sentenceLetters === 0;
-    return Math.max(this.restsAt, leadsIn ? Math.max(time, next - LEAD_IN) : time);
-  }
-
+  /** Returns true if the frame shown is the last one that has been computed. */
   isAtHead(): boolean {
     return this.cursor() === this.#run.head();
   }
 
-  /** See `Session.play`. */
-  play(until: FrameNumber = Number.POSITIVE_INFINITY, { isByUser = false, stopsAtScene = false }: StartOptions = {}): void {
-    this.#requestCount += 1;
-    this.#until = until;
-    this.#isByUser = isByUser;
-    this.#pacer.replay.isBoundForScene = stopsAtScene;
-    const isStart = !this.#isPlaying();
-    if (isStart) {
-      this.#now = this.#restingTime();
+  /** Returns the playhead's virtual time in microseconds. During playback it lies between frames, and is not a whole number. */
+  now(): VirtualTime {
+    return this.#isPlaying() ? this.#now : this.#pausedTime();
+  }
+
+  #pausedTime(): VirtualTime {
+    const frames = this.#run.frames();
+    const { number, time, event } = frames.at(this.cursor());
+    const nextEventTime = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
+    // A first visit has an introduction to read, and the user watches the election timers run down meanwhile.
+    const hasIntroduction = Boolean(this.#store.getState().sentenceLetters);
+    const skipsWait = event.type === 'boot' && Number.isFinite(nextEventTime) && !hasIntroduction;
+    return Math.max(this.restsAt, skipsWait ? Math.max(time, nextEventTime - LEAD_IN) : time);
+  }
+
+  /** Starts playback with a new goal, or only replaces the goal if it is already playing. */
+  play(until?: FrameNumber, options: StartOptions = {}): void {
+    this.interrupt();
+    const wasPaused = !this.#isPlaying();
+    if (wasPaused) {
+      this.#now = this.#pausedTime();
       this.restsAt = 0;
-      this.#pacer.resume(this.cursor(), this.#now, isByUser);
+      this.#pacer.resume(this.cursor(), this.#now, options.isByUser === true);
     }
-    this.#pacer.setHasDestination(Number.isFinite(until) || stopsAtScene, this.cursor(), this.#now);
-    if (isStart) publishNarration(this.#store, this.#pacer.playingAt(this.cursor()));
+    this.#pacer.setGoal(goalOf(until, options), this.cursor(), this.#now);
+    if (wasPaused) publishNarration(this.#store, this.#pacer.arrive(this.cursor()));
+    // This starts the animation loop, through the subscription in `animateBy`.
     this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
+    // The nodes move to their workers in the background.
     void this.#queue.enqueue(() => this.#run.goLive());
   }
 
-  /** Call it after a new command, which gets the pace of a live run. */
-  endReplay(): void {
-    this.#pacer.replay.goLive();
-    this.dropDestination();
-  }
-
-  /** Call it when the run's commands have changed. The scene to which playback was going belonged to the earlier run. */
-  dropDestination(): void {
-    this.#until = Number.POSITIVE_INFINITY;
-    this.#pacer.replay.isBoundForScene = false;
-    this.#pacer.setHasDestination(false, this.cursor(), this.#now);
-  }
-
-  /** Ends a search. */
-  interrupt(): void {
-    this.#requestCount += 1;
-  }
-
-  /** Also ends a search. */
+  /** Stops playback, and ends a search. */
   pause(): void {
     this.interrupt();
     this.#store.setState({ playing: false });
-    this.#onMove();
+    this.#publish();
   }
 
-  /** Returns a function that is true until the user asks for another move, such as Play, Pause or a seek. */
-  watchForOtherMoves(): () => boolean {
-    const count = this.#requestCount;
-    return () => count === this.#requestCount;
-  }
-
-  setScenes({ from, notedScenes, sceneSource }: PlayOptions): void {
-    if (sceneSource !== undefined) this.#pacer.replay.source = sceneSource;
-    if (from !== undefined) this.#pacer.setFirstScene(from);
-    if (notedScenes !== undefined) this.#pacer.setNotedScenes(notedScenes);
-  }
-
-  setSpeed(microsPerSecond: number): void {
-    this.#store.setState({ speed: clampSpeed(microsPerSecond) });
-    this.#onMove();
-  }
-
-  /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
+  /** Pauses at an existing frame, or at the nearest one. `steppedFrom` is the previous frame if the move is a step by hand. */
   seek(number: FrameNumber, steppedFrom: FrameNumber | null = null): void {
-    this.#requestCount += 1;
+    this.interrupt();
     this.#store.setState({ playing: false });
     const frame = this.#run.frames().at(Math.floor(number));
     this.show(frame.number, frame.time, steppedFrom);
   }
 
-  /**
-   * The first frame after `from`, up to `to`, at which time has to stop: a property breaks, or a breakpoint fires. Whoever watches is told
-   * which; undefined when nothing stops it.
-   */
-  stopWithin(from: FrameNumber, to: FrameNumber): FrameNumber | undefined {
-    const frames = this.#run.frames();
-    const broken = frames.firstBroken(from, to);
-    const hit = this.#breakpoints.firstFired(frames, from, broken?.number ?? to);
-    if (hit !== undefined) {
-      this.#breakpoints.hit(hit.fired);
-      stop(this.#store, 'breakpoint', writeBreakpoint(hit.fired.breakpoint));
-    }
-    if (broken !== undefined && (hit === undefined || hit.frame === broken)) stop(this.#store, violationNotice(broken));
-    return (hit?.frame ?? broken)?.number;
-  }
-
-  /** Puts the playhead on a frame. During playback it continues from `now`, if that is later than the frame. */
+  /** Puts the playhead on a frame without pausing. Playback continues from `now`, if that is later than the frame. */
   show(cursor: FrameNumber, now: VirtualTime, steppedFrom: FrameNumber | null = null): void {
     this.restsAt = 0;
     update(this.#store, steppedFrom === null ? { steppedFrom } : { steppedFrom, isStepping: true });
     const frame = this.#run.frames().at(cursor);
     this.#cursor = frame.number;
     this.#now = Math.max(frame.time, now);
-    this.#pacer.begin(this.#cursor, this.#now);
-    publishNarration(this.#store, this.#isPlaying() ? this.#pacer.playingAt(this.#cursor) : this.#pacer.telling(this.#cursor));
-    this.#onMove();
+    this.#pacer.restart(this.#cursor, this.#now);
+    publishNarration(this.#store, this.#isPlaying() ? this.#pacer.arrive(this.#cursor) : this.#pacer.pausedNarration(this.#cursor));
+    this.#publish();
   }
 
-  /** Takes animation frames while it plays, and none while it is paused, so that the browser can rest. Returns how to stop. */
+  /** Notes that the user has asked for another move, which ends any search that is under way. */
+  interrupt(): void {
+    this.#moveCount += 1;
+  }
+
+  /** Returns a function that is true until the user asks for another move, such as Play, Pause or a seek. */
+  watchForOtherMoves(): () => boolean {
+    const count = this.#moveCount;
+    return () => count === this.#moveCount;
+  }
+
+  /** Sets the fixed speed, which applies unless the speed is Auto. */
+  setSpeed(microsPerSecond: number): void {
+    this.#store.setState({ speed: clampSpeed(microsPerSecond) });
+    this.#publish();
+  }
+
+  /** Call it after a new command. The user is no longer watching a replay, so playback does not hold at the command's scene. */
+  endReplay(): void {
+    this.#pacer.endReplay();
+    this.dropDestination();
+  }
+
+  /** Call it when the run's commands have changed. The scene or frame to which playback was going belonged to the earlier run. */
+  dropDestination(): void {
+    this.#pacer.dropDestination(this.cursor(), this.#now);
+  }
+
+  /**
+   * Looks for a violation or a breakpoint after the frame `from` and up to the frame `to`. If there is one, it pauses playback, shows a
+   * notice and returns the first such frame. The caller moves the playhead there.
+   */
+  stopWithin(from: FrameNumber, to: FrameNumber): FrameNumber | undefined {
+    const frames = this.#run.frames();
+    const violation = frames.firstBroken(from, to);
+    const hit = this.#breakpoints.firstFired(frames, from, violation?.number ?? to);
+    if (hit !== undefined) {
+      this.#breakpoints.hit(hit.fired);
+      stop(this.#store, 'breakpoint', writeBreakpoint(hit.fired.breakpoint));
+    }
+    // If both are in the same frame, the violation's notice replaces the breakpoint's.
+    if (violation !== undefined && (hit === undefined || hit.frame === violation)) stop(this.#store, violationNotice(violation));
+    return (hit?.frame ?? violation)?.number;
+  }
+
+  /** Runs the animation loop while `playing` is true, and lets the browser rest otherwise. Returns a function that ends this for good. */
   animateBy(animate: Animate): () => void {
-    let end: (() => void) | undefined;
-    const follow = (playing: boolean) => {
-      if (playing) end ??= animate((realMillis) => this.#tick(realMillis));
+    let stopLoop: (() => void) | undefined;
+    const setLooping = (isLooping: boolean): void => {
+      if (isLooping) stopLoop ??= animate((realMillis) => this.#tick(realMillis));
       else {
-        end?.();
-        end = undefined;
+        stopLoop?.();
+        stopLoop = undefined;
       }
     };
-    const unsubscribe = this.#store.subscribe(() => follow(this.#isPlaying()));
+    const unsubscribe = this.#store.subscribe(() => setLooping(this.#isPlaying()));
     return () => {
       unsubscribe();
-      follow(false);
+      setLooping(false);
     };
   }
 
-  /** One animation frame of play: the playhead flows, but never past an event that has not happened yet; time waits for machines. */
+  /** Plays one animation frame. */
   #tick(realMillis: number): void {
-    const state = this.#store.getState();
-    const { status, speed, byMeaning, tempo, telling } = state;
+    const { status, telling: earlierNarration } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
-    const seconds = pictureOf(realMillis) * tempo;
-    const led = this.partner?.lead(seconds);
-    if (led !== undefined) this.#frameLimit = Number.MAX_SAFE_INTEGER;
-    const reach = byMeaning && led === undefined ? this.#pacer.advance(this.cursor(), this.#now, seconds, state) : undefined;
-    if (reach !== undefined) this.#frameLimit = reach.most;
-    const paced = reach && (this.partner?.pace(reach.time, reach.calm, seconds) ?? reach.time);
-    const wanted = led ?? paced ?? advance(this.#now, realMillis, speed);
-    this.#advanceTo(Math.min(wanted, this.#run.horizon()));
-    if (reach !== undefined) publishNarration(this.#store, this.#pacer.arrive(this.#cursor, reach));
-    if (reach !== undefined && this.#isByUser && this.#pacer.isAtConclusion()) update(this.#store, { playing: false });
-    const isBehind = this.#extending;
-    if (wanted >= this.#run.horizon()) this.#extend(wanted);
-    else if (this.#run.horizon() === Number.POSITIVE_INFINITY && this.isAtHead()) stopAtQuietEnd(this.#store, this.#run.frames().last());
-    const isNews = !this.#isPlaying() || this.#store.getState().telling !== telling;
-    this.#skippedUpdates = isBehind && !isNews ? (this.#skippedUpdates + 1) % PICTURES_BEHIND : 0;
-    if (this.#skippedUpdates === 0) this.#onMove();
+    const { time, plan } = this.#planTick(realMillis);
+    this.#moveTo(time);
+    if (plan !== undefined) {
+      publishNarration(this.#store, this.#pacer.arrive(this.#cursor, plan));
+      if (this.#pacer.endsAtThisScene()) update(this.#store, { playing: false });
+    }
+    const isWaitingForNodes = this.#wantedTime !== undefined;
+    this.#requestEventsUpTo(time);
+    const hasNews = !this.#isPlaying() || this.#store.getState().telling !== earlierNarration;
+    this.#unpublishedTicks = isWaitingForNodes && !hasNews ? (this.#unpublishedTicks + 1) % PUBLISH_EVERY : 0;
+    if (this.#unpublishedTicks === 0) this.#publish();
     this.partner?.follow();
   }
 
-  /** Moves the playhead forward to `time`, but not beyond a frame at which time has to stop. */
-  #advanceTo(time: VirtualTime): void {
-    const frames = this.#run.frames();
-    const { byMeaning } = this.#store.getState();
-    const { replay } = this.#pacer;
-    const scene = (byMeaning || replay.isBoundForScene ? replay.comingScene(this.cursor())?.frame : undefined) ?? UNSETTLED;
-    const until = replay.isBoundForScene ? scene : this.#until;
-    const most = byMeaning ? Math.min(this.#frameLimit, until, scene) : until;
-    const next = Math.max(this.cursor(), Math.min(frames.numberAt(time), most));
-    const stopped = this.stopWithin(this.cursor(), next);
-    this.#cursor = stopped ?? next;
-    const end = frames.head() > next ? frames.at(next + 1).time : Number.POSITIVE_INFINITY;
-    this.#now = stopped === undefined ? Math.max(this.#now, Math.min(time, end)) : frames.at(stopped).time;
-    if (this.#cursor >= until) this.#store.setState({ playing: false });
+  /** Returns the time that the playhead should reach in this animation frame. At Auto speed, it also returns the pacer's plan. */
+  #planTick(realMillis: number): { readonly time: VirtualTime; readonly plan?: Plan } {
+    const state = this.#store.getState();
+    const seconds = pictureOf(realMillis) * state.tempo;
+    // The story of a rule, which is a comparison, moves between its scenes at a pace of its own.
+    const storyTime = this.partner?.lead(seconds);
+    if (storyTime !== undefined) {
+      this.#plannedLastFrame = NO_LIMIT;
+      return { time: storyTime };
+    }
+    const isAutoSpeed = state.byMeaning;
+    if (!isAutoSpeed) return { time: advance(this.#now, realMillis, state.speed) };
+    const plan = this.#pacer.advance(this.cursor(), this.#now, seconds, state);
+    this.#plannedLastFrame = plan.lastFrame;
+    return { time: this.partner?.pace(plan.time, plan.narration.calm, seconds) ?? plan.time, plan };
   }
 
-  /** Lets the world go on until `wanted`; at most one such work is in the queue. */
-  #extend(wanted: VirtualTime): void {
-    this.#wanted = wanted;
-    if (this.#extending) return;
-    this.#extending = true;
+  /** Moves the playhead towards a time, as far as the plan and the computed frames allow. It pauses at a destination or a breakpoint. */
+  #moveTo(wantedTime: VirtualTime): void {
+    const frames = this.#run.frames();
+    const from = this.cursor();
+    const time = Math.min(wantedTime, this.#run.horizon());
+    const destination = this.#pacer.destination(from);
+    const lastFrame = Math.min(destination, this.#lastFrameAtAutoSpeed());
+    const to = Math.max(from, Math.min(frames.numberAt(time), lastFrame));
+    const stoppedAt = this.stopWithin(from, to);
+    this.#cursor = stoppedAt ?? to;
+    const nextFrameTime = to < frames.head() ? frames.at(to + 1).time : Number.POSITIVE_INFINITY;
+    this.#now = stoppedAt === undefined ? Math.max(this.#now, Math.min(time, nextFrameTime)) : frames.at(stoppedAt).time;
+    if (this.#cursor >= destination) this.#store.setState({ playing: false });
+  }
+
+  /** The frame of a command's scene may have become known since the plan was made, and the playhead must not pass it either. */
+  #lastFrameAtAutoSpeed(): FrameNumber {
+    if (!this.#store.getState().byMeaning) return NO_LIMIT;
+    return Math.min(this.#plannedLastFrame, this.#pacer.replayedSceneFrame(this.cursor()));
+  }
+
+  /** Has the run compute the events up to a time, in the task queue. Playback pauses if the run has ended. */
+  #requestEventsUpTo(time: VirtualTime): void {
+    const nextEventTime = this.#run.horizon();
+    if (nextEventTime === Number.POSITIVE_INFINITY && this.isAtHead()) return stopAtQuietEnd(this.#store, this.#run.frames().last());
+    if (time < nextEventTime) return;
+    const isQueued = this.#wantedTime !== undefined;
+    this.#wantedTime = time;
+    if (isQueued) return;
     void this.#queue
-      .enqueue(() => this.#playOn())
+      .enqueue(() => this.#computeEvents())
       .then(() => {
-        this.#extending = false;
+        this.#wantedTime = undefined;
       });
   }
 
-  async #playOn(): Promise<void> {
-    for (let made = 0; made < EVENTS_PER_TURN && (made === 0 || !this.#queue.hasWaiting()); made += 1) {
-      if (!this.#isPlaying() || this.#run.horizon() > this.#wanted || (await this.#run.step()) !== 'stepped') break;
-      const { time } = this.#run.frames().last();
-      if (this.#isPlaying()) this.#advanceTo(time);
+  /** Computes the events that playback is waiting for, and moves the playhead to each. Animation frames can raise `#wantedTime` meanwhile. */
+  async #computeEvents(): Promise<void> {
+    const wantedTime = (): VirtualTime => this.#wantedTime ?? 0;
+    for (let count = 0; count < EVENTS_PER_TASK && this.#isPlaying() && this.#run.horizon() <= wantedTime(); count += 1) {
+      if (count > 0 && this.#queue.hasWaiting()) break;
+      if ((await this.#run.step()) !== 'stepped') break;
+      if (this.#isPlaying()) this.#moveTo(this.#run.frames().last().time);
     }
-    if (this.#isPlaying()) this.#advanceTo(Math.min(this.#wanted, this.#run.horizon()));
+    if (this.#isPlaying()) this.#moveTo(wantedTime());
   }
 
   #isPlaying(): boolean {

@@ -2,7 +2,8 @@
 import type { FrameNumber, VirtualTime } from '#sim';
 import { JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
-import type { NotedScene, Reach } from './scene-pacer.ts';
+import type { Goal, Reach } from './plan.ts';
+import type { NotedScene } from './scene-pacer.ts';
 
 /** The frame of a scene that has not settled yet. */
 export const UNSETTLED: FrameNumber = Number.MAX_SAFE_INTEGER;
@@ -35,8 +36,6 @@ export interface SceneSource {
 export class ReplayPacer {
   readonly #lookahead: Lookahead;
   source: SceneSource | undefined;
-  /** Playback ends at the coming scene. */
-  isBoundForScene = false;
   #isLive = false;
   #passed: FrameNumber = 0;
   /** The part of the announcement that has passed, from 0 to 1. */
@@ -61,14 +60,14 @@ export class ReplayPacer {
   }
 
   /** Returns the scene at or after the cursor at which playback will stand still. */
-  comingScene(cursor: FrameNumber): ReplayedScene | undefined {
-    if (this.#isLive && !this.isBoundForScene) return undefined;
+  comingScene(cursor: FrameNumber, goal: Goal): ReplayedScene | undefined {
+    if (this.#isLive && goal.type !== 'next-scene') return undefined;
     return this.source?.after(Math.max(this.#passed, cursor - 1));
   }
 
   /** Returns the scene that the playhead has just reached, once. */
-  arrive(cursor: FrameNumber): NotedScene | undefined {
-    const scene = this.comingScene(cursor);
+  arrive(cursor: FrameNumber, goal: Goal): NotedScene | undefined {
+    const scene = this.comingScene(cursor, goal);
     if (scene?.frame !== cursor) return undefined;
     this.begin(cursor);
     this.#isLive ||= scene.isLast;
@@ -81,6 +80,6 @@ export class ReplayPacer {
     const left = 1 - this.#announced;
     const part = seconds / ANNOUNCEMENT;
     this.#announced += part;
-    return part >= left ? { time: end + JUST_AFTER, most: start } : { time: now + ((end - now) * part) / left, most: start - 1 };
+    return part >= left ? { time: end + JUST_AFTER, lastFrame: start } : { time: now + ((end - now) * part) / left, lastFrame: start - 1 };
   }
 }

@@ -7,6 +7,7 @@ import { type NarratedScene, type Narration, NO_NARRATION } from '../state/narra
 import { HoldLimits } from './hold-limits.ts';
 import { JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
+import type { Reach } from './plan.ts';
 import { readingSeconds, type ShownText, sceneSeconds } from './reading-time.ts';
 
 export interface NotedScene {
@@ -15,12 +16,6 @@ export interface NotedScene {
   readonly letters: number;
   /** The story ends here, so the user's Play does too. */
   readonly isConclusion?: boolean;
-}
-
-/** Where the playhead may go: no further than `time`, and not beyond frame `most`, since several frames may have one time. */
-export interface Reach {
-  readonly time: VirtualTime;
-  readonly most: FrameNumber;
 }
 
 /** A violation needs no hold, because it pauses playback. */
@@ -142,12 +137,12 @@ export class ScenePacer {
     if (this.#isHolding() && this.#heldSeconds >= (this.#scene?.seconds ?? readingSeconds(this.#moment, shownText)))
       this.moveOn(cursor, now);
     const scene = this.#comingScene(cursor);
-    if (this.#isHolding() || scene === undefined) return { time: now, most: cursor };
+    if (this.#isHolding() || scene === undefined) return { time: now, lastFrame: cursor };
     const { frame } = this.#comingMoment(cursor, scene) ?? scene;
     // A frame that is not known yet has the time of the last known one. If the lookahead lags, playback goes on slowly beyond it.
     const end = this.#lookahead.timeOf(frame);
-    if (now >= end + JUST_AFTER) return { time: now + speedAt(this.#lookahead.pace(), 0, 0) * seconds, most: frame };
-    return { time: Math.min(this.#timeAfter(now, end, seconds), end + JUST_AFTER), most: frame };
+    if (now >= end + JUST_AFTER) return { time: now + speedAt(this.#lookahead.pace(), 0, 0) * seconds, lastFrame: frame };
+    return { time: Math.min(this.#timeAfter(now, end, seconds), end + JUST_AFTER), lastFrame: frame };
   }
 
   /** Begins a hold if the playhead has reached one, and returns the narration for its frame. */
