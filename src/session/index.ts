@@ -62,7 +62,7 @@ export { type OfflineStatus, offlineStore, type UpdateSearch } from './offline/s
 export { browserUpdates, type Updates } from './offline/updates.ts';
 export { Part, type PartState, stuckParts } from './part.ts';
 export { allowsRandomFaults, startRandomFaults } from './playback/random-faults.ts';
-export { type SceneSource, UNSETTLED } from './playback/replay-pacer.ts';
+export { type SceneSource, UNSETTLED } from './playback/replayed-scenes.ts';
 export type { NotedScene } from './playback/scene-pacer.ts';
 export type { FrameTest, StopCondition, StopCondition as Errand } from './playback/stop-condition.ts';
 export { PrefetchQueue } from './prefetch.ts';

@@ -9,7 +9,10 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { lastBoot } from '../run/acts.ts';
 import { openDesk, testRoom } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
-import { isSame, type Lookahead, type Narration, Pacer } from './pacer.ts';
+import type { Narration } from '../state/narration.ts';
+import type { Lookahead } from './lookahead.ts';
+import { isSameMoment } from './moments.ts';
+import { Pacer } from './pacer.ts';
 
 const PICTURE = 16;
 /** The story of one preset is as long as its figure. */
@@ -45,7 +48,7 @@ async function play(session: Session, pass: (millis: number) => Promise<void>, s
     await pass(PICTURE);
     const { telling, cursor, playing } = session.store.getState();
     const now = told.at(-1);
-    if (now !== undefined && isSame(now.telling.moment, telling.moment) && now.telling.isPast === telling.isPast)
+    if (now !== undefined && isSameMoment(now.telling.moment, telling.moment) && now.telling.isPast === telling.isPast)
       now.stood += PICTURE / 1_000;
     else told.push({ telling, stood: PICTURE / 1_000, held: 0 });
     if (telling.isStill) told.at(-1).held += PICTURE / 1_000;
@@ -59,7 +62,7 @@ function byMoment(told: readonly Told[]): readonly Told[] {
   const all: Told[] = [];
   for (const each of told) {
     const before = all.at(-1);
-    if (before !== undefined && isSame(before.telling.moment, each.telling.moment))
+    if (before !== undefined && isSameMoment(before.telling.moment, each.telling.moment))
       all[all.length - 1] = { ...before, stood: before.stood + each.stood, held: before.held + each.held };
     else all.push(each);
   }

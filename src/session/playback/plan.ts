@@ -37,8 +37,12 @@ export function isDestination(goal: Goal): goal is Extract<Goal, { type: 'next-s
   return goal.type === 'next-scene' || goal.type === 'frame';
 }
 
+export function includesConclusion(goal: Goal): boolean {
+  return isDestination(goal) ? goal.orConclusion : goal.type === 'conclusion';
+}
+
 export function withoutDestination(goal: Goal): Goal {
-  return isDestination(goal) ? { type: goal.orConclusion ? 'conclusion' : 'none' } : goal;
+  return { type: includesConclusion(goal) ? 'conclusion' : 'none' };
 }
 
 /** A frame number that no run reaches. As a limit, it means that there is none. */

@@ -7,8 +7,8 @@ import { type NarratedScene, type Narration, NO_NARRATION } from '../state/narra
 import { HoldLimits } from './hold-limits.ts';
 import { JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
-import type { Reach } from './plan.ts';
-import { readingSeconds, type ShownText, sceneSeconds } from './reading-time.ts';
+import type { Reach, Tick } from './plan.ts';
+import { readingSeconds, sceneSeconds } from './reading-time.ts';
 
 export interface NotedScene {
   readonly frame: FrameNumber;
@@ -80,15 +80,15 @@ export class ScenePacer {
   }
 
   /** Leads to one further scene, and holds there. Undefined withdraws it. */
-  visit(scene: NotedScene | undefined): void {
+  setReplayedScene(scene: NotedScene | undefined): void {
     this.#visited = scene && { ...scene, seconds: sceneSeconds(scene.letters) };
   }
 
   /** Starts again after a seek or a command. Showing another region of the same frame does not interrupt its scene. */
-  begin(cursor: FrameNumber, now: VirtualTime): void {
+  restart(cursor: FrameNumber, now: VirtualTime): void {
     if (this.#scene?.frame === cursor) return;
     this.#visited = undefined;
-    this.moveOn(cursor, now);
+    this.depart(cursor, now);
     if (cursor !== this.#opened.frame) this.#opened = { frame: cursor, at: this.#millis() };
     if (cursor === this.#reached) return;
     this.#reached = undefined;
@@ -96,14 +96,10 @@ export class ScenePacer {
   }
 
   /** After a pause, the scene counts as read, and the next events as new. */
-  resume(): void {
+  resume(cursor: FrameNumber, hasRead: boolean): void {
     this.#scene = null;
     this.#limits.clear();
-  }
-
-  /** The scene at this frame, if there is one, gets no hold. */
-  markAsRead(cursor: FrameNumber): void {
-    this.#reached = cursor;
+    if (hasRead) this.#reached = cursor;
   }
 
   isAtConclusion(): boolean {
@@ -112,12 +108,12 @@ export class ScenePacer {
   }
 
   /** True if this frame has the last scene. */
-  isLast(cursor: FrameNumber): boolean {
+  isLastNotedScene(cursor: FrameNumber): boolean {
     return this.#scenes.at(-1)?.frame === cursor;
   }
 
   /** Ends any hold at this frame. */
-  moveOn(cursor: FrameNumber, now: VirtualTime): void {
+  depart(cursor: FrameNumber, now: VirtualTime): void {
     this.#scene = null;
     this.#moment = null;
     this.#passed = cursor;
@@ -125,17 +121,17 @@ export class ScenePacer {
   }
 
   /** True until the last scene has been read. */
-  isInCharge(cursor: FrameNumber): boolean {
+  isActive(cursor: FrameNumber): boolean {
     return this.#scene !== null || this.#comingScene(cursor) !== undefined;
   }
 
   /** Returns how far the playhead may move in `seconds` of real time. */
-  advance(cursor: FrameNumber, now: VirtualTime, seconds: number, shownText: ShownText): Reach {
+  advance({ cursor, now, seconds, text: shownText }: Tick): Reach {
     this.arrive(cursor);
     this.#heldSeconds += seconds;
     if (this.#scene === null) this.#limits.pass(seconds);
     if (this.#isHolding() && this.#heldSeconds >= (this.#scene?.seconds ?? readingSeconds(this.#moment, shownText)))
-      this.moveOn(cursor, now);
+      this.depart(cursor, now);
     const scene = this.#comingScene(cursor);
     if (this.#isHolding() || scene === undefined) return { time: now, lastFrame: cursor };
     const { frame } = this.#comingMoment(cursor, scene) ?? scene;
