@@ -161,10 +161,10 @@ export class HeadlinePacer {
   }
 
   /**
-   * Returns the narration for the frame that the playhead has reached under a plan. If a new moment begins there, its headline and its hold
-   * therefore begin in the same animation frame.
+   * Returns the narration for the frame and the moment that the playhead has reached under a plan. If that moment is new, its headline and
+   * its hold begin at once, and not in the next animation frame.
    */
-  arrive(cursor: FrameNumber, { narration: planned }: Plan, moment: Moment | null = this.#momentAt(cursor)): Narration {
+  arrive(cursor: FrameNumber, moment: Moment | null, { narration: planned }: Plan): Narration {
     const { leap, isPast, isPrelude, calm } = planned;
     if (!isPrelude) this.#holdIfDue(moment, cursor);
     const narration = { ...this.#narrate(moment, cursor), leap };

@@ -247,3 +247,46 @@ test('on the way to a distant scene, idle heartbeats are skipped, and the cluste
   expect(session.store.getState().playing).toBe(false);
   expect(session.store.getState().cursor).toBeGreaterThan(beats[1].frame + 100);
 });
+
+/** A cluster that has committed a write in frame 10. Its scenario has a command without a headline in frame 20. */
+function pacerAfterCommit(laterMoments: readonly Moment[]) {
+  const moments = [{ type: 'commit', frame: 10, time: 0, parts: [] }, ...laterMoments];
+  const pacer = new Pacer({
+    look: () => Number.POSITIVE_INFINITY,
+    moments: () => moments,
+    pace: () => ({ flight: 20_000, election: 1_000_000, heartbeat: 100_000 }),
+    nodeCount: () => 5,
+    commandAfter: (frame) => (frame < 20 ? 20 : undefined),
+    quietAfter: () => 0,
+    timeOf: () => 0,
+  });
+  pacer.restart(10, 0);
+  /** Lets time pass under a text of this length, and returns the last plan. */
+  const read = (headlineLetters: number, seconds: number) => {
+    pacer.advance(12, 0, 0, { headlineLetters });
+    return pacer.advance(12, 0, seconds, { headlineLetters });
+  };
+  return { pacer, read };
+}
+
+test.each([
+  ['no moment follows', []],
+  ['a moment follows', [{ type: 'write', frame: 90, time: 9_000_000, parts: [] }]],
+])("the scenario's next command waits for an outcome to be read, but not for a headline, if %s", (_, laterMoments) => {
+  const { read } = pacerAfterCommit(laterMoments);
+  expect(read(20, 0.1).lastFrame).toBeGreaterThan(20);
+  read(20, 5);
+  expect(read(50, 0.1).lastFrame).toBe(19);
+  expect(read(50, 5).lastFrame).toBeGreaterThan(20);
+});
+
+test("the user's command ends the reading of an outcome, and its own text is read as a headline", () => {
+  const { pacer, read } = pacerAfterCommit([]);
+  read(20, 5);
+  expect(read(50, 0.1).lastFrame).toBe(19);
+  pacer.restart(12, 0);
+  const plan = read(50, 0.1);
+  expect(plan.lastFrame).toBeGreaterThan(20);
+  expect(plan.narration.calm).toBe(false);
+  expect(read(50, 5).narration.calm).toBe(true);
+});

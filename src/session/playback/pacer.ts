@@ -10,6 +10,7 @@ import type { FrameNumber, VirtualTime } from '#sim';
 import { type Narration, NO_NARRATION } from '../state/narration.ts';
 import { HeadlinePacer } from './headline-pacer.ts';
 import type { Lookahead } from './lookahead.ts';
+import { momentAt } from './moments.ts';
 import { type Goal, includesConclusion, isDestination, NO_LIMIT, type Plan, type Tick, withoutDestination } from './plan.ts';
 import type { ShownText } from './reading-time.ts';
 import { type Announcement, narrationOf, type ReplayedScene, ReplayedScenes, type SceneSource } from './replayed-scenes.ts';
@@ -147,7 +148,8 @@ export class Pacer {
     if (phase.type === 'scenes') return this.#scenes.arrive(cursor);
     if (plan === undefined) return this.#headlines.narrationAt(cursor);
     // The moments of the prelude pass without their headlines.
-    return phase.type === 'prelude' ? this.#headlines.arrive(cursor, plan, plan.narration.moment) : this.#headlines.arrive(cursor, plan);
+    const moment = phase.type === 'prelude' ? plan.narration.moment : momentAt(this.#lookahead.moments(), cursor);
+    return this.#headlines.arrive(cursor, moment, plan);
   }
 
   /** Returns the narration for a frame that is shown while playback is paused. */

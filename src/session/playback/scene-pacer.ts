@@ -1,6 +1,6 @@
 /**
- * Paces playback up to the last scene that has a note. Time stands still at each such scene, and at the few events between them that
- * change the story. The other events pass without headlines.
+ * Paces playback from one scene to the next. Time stands still at each scene until its note can have been read, and at the few moments
+ * between scenes that change the story. The other moments pass without headlines.
  */
 import { type CommandType, crossing, type FrameNumber, type Moment, type MomentType, speedAt, type VirtualTime } from '#sim';
 import { type NarratedScene, type Narration, NO_NARRATION } from '../state/narration.ts';
@@ -18,51 +18,60 @@ export interface NotedScene {
   readonly isConclusion?: boolean;
 }
 
-/** A violation needs no hold, because it pauses playback. */
-const DECISIVE: ReadonlySet<MomentType> = new Set<MomentType>([
+/** The moments that get a hold between two scenes. A violation needs none, because it pauses playback. */
+const DECISIVE_MOMENTS: ReadonlySet<MomentType> = new Set<MomentType>([
   ...(['crash', 'stop', 'pause', 'partition', 'fault', 'win', 'step-down', 'repair'] as const),
   ...(['refused', 'gave-up', 'transfer-aborted'] as const),
 ]);
-/** The other commands of the network only arrange the order of messages. */
+/** These commands get a hold too. The network's other commands only arrange the order of messages. */
 const NETWORK_FAULTS: ReadonlySet<CommandType | undefined> = new Set(['link', 'filter', 'filter-all', 'drop'] as const);
 
-/** A scene tells the events of this many flights before it. A scene about a new leader often waits for its first commit. */
-const TOLD_FLIGHTS = { win: 3, other: 1 };
+/**
+ * A scene's note describes the moments within this many message flights before it, so they need no hold of their own. A scene about a new
+ * leader often waits for its first commit.
+ */
+const FLIGHTS_TOLD_BY_SCENE = { win: 3, other: 1 };
 
 /**
- * The way from one hold to the next takes between `least` and `most` seconds. It is played `speedup` times as fast as usual, but a short
- * way keeps up to `unhurried` seconds, because its few messages are what the next scene is about.
+ * The way from one hold to the next takes between `least` and `most` seconds. It is played `speedup` times as fast as it would be with
+ * headlines, but a short way keeps up to `unhurried` seconds, because its few messages are what the next scene is about.
  */
 const WAY = { least: 1.2, unhurried: 6, most: 7, speedup: 2.5 };
-/** The time for which a scene was on the screen before Play counts as reading, but it still stays for this many seconds. */
-const SHORTEST_SCENE = 1.5;
-/** A way of less than this part of a flight shows no movement, and is skipped. */
-const NO_WAY = 0.2;
+/** The time for which a scene was on the screen before Play counts as reading, but its hold still lasts this many seconds. */
+const SHORTEST_SCENE_SECONDS = 1.5;
+/** A way that is shorter than this part of a message flight shows no movement, and is skipped. */
+const SHORTEST_WAY = 0.2;
+
+/** Time stands still at a scene or at a moment. `seconds` is the real time for which it has done so. */
+type Hold = { seconds: number } & (
+  | { readonly scene: NarratedScene; readonly moment?: undefined }
+  | { readonly moment: Moment; readonly scene?: undefined }
+);
 
 /**
+ * Owns the hold at a scene, and the way to the next one. Its scenes are the author's, followed by at most one scene of the user's commands.
+ *
  * Invariants:
- * - No scene or moment up to `#passed` is held again.
- * - At most one of `#scene` and `#moment` is set, and while one is, the playhead rests at its frame.
+ * - No scene or moment up to the frame `#passed` is held again.
+ * - During a hold, the playhead rests at the frame of its scene or moment.
  */
 export class ScenePacer {
   readonly #lookahead: Lookahead;
   readonly #millis: () => number;
   readonly #limits = new HoldLimits();
-  /** Ascending by frame. */
-  #scenes: readonly NarratedScene[] = [];
-  /** A scene of the user's commands, which follows all of those. */
-  #visited: (NarratedScene & Pick<NotedScene, 'isConclusion'>) | undefined;
-  #scene: NarratedScene | null = null;
-  #moment: Moment | null = null;
+  /** The author's scenes, ascending by frame. */
+  #notedScenes: readonly NarratedScene[] = [];
+  /** The frame of the author's scene that ends the story, if one does. */
   #conclusion: FrameNumber | undefined;
-  #heldSeconds = 0;
+  #replayedScene: (NarratedScene & Pick<NotedScene, 'isConclusion'>) | undefined;
+  #hold: Hold | undefined;
   #passed: FrameNumber = 0;
-  /** The time at which the current way began. */
+  /** The virtual time at which the current way began. */
   #departure: VirtualTime = 0;
-  /** The scene that playback reached last. The user has seen it, so Play goes on from there at once. */
-  #reached: FrameNumber | undefined;
-  /** The frame to which the user went last, and the real time at which its text appeared. */
-  #opened = { frame: 0, at: 0 };
+  /** The frame of the scene that the user has read last. If playback starts there, it goes on at once. */
+  #readScene: FrameNumber | undefined;
+  /** The frame at which the playhead last came to rest, and the real time since which its text has been on the screen. */
+  #onScreen = { frame: 0, sinceMillis: 0 };
 
   /** `millis` reads the real clock. */
   constructor(lookahead: Lookahead, millis: () => number) {
@@ -70,106 +79,111 @@ export class ScenePacer {
     this.#millis = millis;
   }
 
+  /** Replaces the author's scenes. A hold at a scene goes on if that scene is among the new ones, and any other hold ends. */
   setScenes(scenes: readonly NotedScene[]): void {
-    this.#scenes = scenes.map(({ frame, letters }) => ({ frame, seconds: sceneSeconds(letters) }));
-    this.#scene = this.#scenes.find(({ frame }) => frame === this.#scene?.frame) ?? null;
+    this.#notedScenes = scenes.map(({ frame, letters }) => ({ frame, seconds: sceneSeconds(letters) }));
     this.#conclusion = scenes.find(({ isConclusion }) => isConclusion)?.frame;
-    this.#moment = null;
-    this.#opened = { ...this.#opened, at: this.#millis() };
-    this.#reached = this.#scene?.frame;
+    const scene = this.#notedScenes.find(({ frame }) => frame === this.#hold?.scene?.frame);
+    this.#hold = scene && { scene, seconds: this.#hold?.seconds ?? 0 };
+    this.#readScene = scene?.frame;
+    this.#onScreen = { ...this.#onScreen, sinceMillis: this.#millis() };
   }
 
-  /** Leads to one further scene, and holds there. Undefined withdraws it. */
+  /** Adds a scene of the user's commands, to which playback then goes and at which it holds. Undefined withdraws it. */
   setReplayedScene(scene: NotedScene | undefined): void {
-    this.#visited = scene && { ...scene, seconds: sceneSeconds(scene.letters) };
+    this.#replayedScene = scene && { ...scene, seconds: sceneSeconds(scene.letters) };
   }
 
-  /** Starts again after a seek or a command. Showing another region of the same frame does not interrupt its scene. */
+  /** Starts again at a frame. If that frame has a scene which the user has not read yet, playback will hold there. */
   restart(cursor: FrameNumber, now: VirtualTime): void {
-    if (this.#scene?.frame === cursor) return;
-    this.#visited = undefined;
+    // Showing another region of the same frame does not interrupt its scene.
+    if (this.#hold?.scene?.frame === cursor) return;
+    this.#replayedScene = undefined;
     this.depart(cursor, now);
-    if (cursor !== this.#opened.frame) this.#opened = { frame: cursor, at: this.#millis() };
-    if (cursor === this.#reached) return;
-    this.#reached = undefined;
+    if (cursor !== this.#onScreen.frame) this.#onScreen = { frame: cursor, sinceMillis: this.#millis() };
+    if (cursor === this.#readScene) return;
+    this.#readScene = undefined;
     this.#passed = cursor - 1;
   }
 
-  /** After a pause, the scene counts as read, and the next events as new. */
+  /** Call it after a pause, before `restart`. With `hasRead`, a scene at the cursor gets no hold. */
   resume(cursor: FrameNumber, hasRead: boolean): void {
-    this.#scene = null;
+    this.#hold = undefined;
     this.#limits.clear();
-    if (hasRead) this.#reached = cursor;
+    if (hasRead) this.#readScene = cursor;
   }
 
-  isAtConclusion(): boolean {
-    const conclusion = this.#visited?.isConclusion ? this.#visited.frame : this.#conclusion;
-    return this.#scene !== null && this.#scene.frame === conclusion;
-  }
-
-  /** True if this frame has the last scene. */
-  isLastNotedScene(cursor: FrameNumber): boolean {
-    return this.#scenes.at(-1)?.frame === cursor;
-  }
-
-  /** Ends any hold at this frame. */
+  /** Ends any hold at this frame, and begins the way to the next one. */
   depart(cursor: FrameNumber, now: VirtualTime): void {
-    this.#scene = null;
-    this.#moment = null;
+    this.#hold = undefined;
     this.#passed = cursor;
     this.#departure = now;
   }
 
-  /** True until the last scene has been read. */
+  /** Returns true while playback holds at a scene, or a scene lies ahead. */
   isActive(cursor: FrameNumber): boolean {
-    return this.#scene !== null || this.#comingScene(cursor) !== undefined;
+    return this.#hold?.scene !== undefined || this.#comingScene(cursor) !== undefined;
   }
 
-  /** Returns how far the playhead may move in `seconds` of real time. */
-  advance({ cursor, now, seconds, text: shownText }: Tick): Reach {
-    this.arrive(cursor);
-    this.#heldSeconds += seconds;
-    if (this.#scene === null) this.#limits.pass(seconds);
-    if (this.#isHolding() && this.#heldSeconds >= (this.#scene?.seconds ?? readingSeconds(this.#moment, shownText)))
-      this.depart(cursor, now);
+  /** Returns true while playback holds at the scene that ends the story or the replay. */
+  isAtConclusion(): boolean {
+    const conclusion = this.#replayedScene?.isConclusion ? this.#replayedScene.frame : this.#conclusion;
+    return conclusion !== undefined && this.#hold?.scene?.frame === conclusion;
+  }
+
+  isLastNotedScene(frame: FrameNumber): boolean {
+    return this.#notedScenes.at(-1)?.frame === frame;
+  }
+
+  /** Lets the time of one animation frame pass, and returns how far the playhead may move. */
+  advance(tick: Tick): Reach {
+    const { cursor, now, seconds } = tick;
+    this.#holdIfDue(cursor);
+    this.#passTime(tick);
     const scene = this.#comingScene(cursor);
-    if (this.#isHolding() || scene === undefined) return { time: now, lastFrame: cursor };
-    const { frame } = this.#comingMoment(cursor, scene) ?? scene;
+    if (this.#hold !== undefined || scene === undefined) return { time: now, lastFrame: cursor };
+    const { frame: lastFrame } = this.#momentBefore(scene, cursor) ?? scene;
+    const end = this.#lookahead.timeOf(lastFrame);
     // A frame that is not known yet has the time of the last known one. If the lookahead lags, playback goes on slowly beyond it.
-    const end = this.#lookahead.timeOf(frame);
-    if (now >= end + JUST_AFTER) return { time: now + speedAt(this.#lookahead.pace(), 0, 0) * seconds, lastFrame: frame };
-    return { time: Math.min(this.#timeAfter(now, end, seconds), end + JUST_AFTER), lastFrame: frame };
+    if (now >= end + JUST_AFTER) return { time: now + speedAt(this.#lookahead.pace(), 0, 0) * seconds, lastFrame };
+    return { time: Math.min(this.#timeOnWay(now, end, seconds), end + JUST_AFTER), lastFrame };
   }
 
   /** Begins a hold if the playhead has reached one, and returns the narration for its frame. */
   arrive(cursor: FrameNumber): Narration {
-    const scene = this.#comingScene(cursor);
-    if (scene !== undefined && !this.#isHolding()) this.#holdIfDue(cursor, scene);
-    const isStill = this.#isHolding();
-    const comingScene = isStill ? null : (scene ?? null);
-    const moment = this.#moment;
-    const isBetweenScenes = moment !== null;
-    return { ...NO_NARRATION, scene: this.#scene, comingScene, isBetweenScenes, moment, heldSince: moment?.frame ?? null, isStill };
+    this.#holdIfDue(cursor);
+    const hold = this.#hold;
+    if (hold === undefined) return { ...NO_NARRATION, comingScene: this.#comingScene(cursor) ?? null };
+    if (hold.scene !== undefined) return { ...NO_NARRATION, scene: hold.scene, isStill: true };
+    return { ...NO_NARRATION, moment: hold.moment, heldSince: hold.moment.frame, isBetweenScenes: true, isStill: true };
   }
 
-  #holdIfDue(cursor: FrameNumber, scene: NarratedScene): void {
-    const moment = this.#comingMoment(cursor, scene);
+  /** Ends the hold once its text can have been read. */
+  #passTime({ cursor, now, seconds, text }: Tick): void {
+    const hold = this.#hold;
+    if (hold?.scene === undefined) this.#limits.pass(seconds);
+    if (hold === undefined) return;
+    hold.seconds += seconds;
+    const duration = hold.scene === undefined ? readingSeconds(hold.moment, text) : hold.scene.seconds;
+    if (hold.seconds >= duration) this.depart(cursor, now);
+  }
+
+  #holdIfDue(cursor: FrameNumber): void {
+    const scene = this.#comingScene(cursor);
+    if (this.#hold !== undefined || scene === undefined) return;
+    const moment = this.#momentBefore(scene, cursor);
     if ((moment ?? scene).frame !== cursor) return;
     this.#passed = cursor;
-    this.#heldSeconds = 0;
-    if (moment === undefined) {
-      const read = cursor === this.#opened.frame ? (this.#millis() - this.#opened.at) / 1_000 : 0;
-      this.#scene = { frame: cursor, seconds: Math.max(SHORTEST_SCENE, scene.seconds - read) };
-      this.#reached = cursor;
-      this.#opened = { frame: cursor, at: this.#millis() };
-    } else {
-      this.#moment = moment;
-      this.#limits.count(moment.type);
-    }
+    if (moment === undefined) return this.#holdAtScene(scene);
+    this.#hold = { moment, seconds: 0 };
+    this.#limits.count(moment.type);
   }
 
-  #isHolding(): boolean {
-    return this.#scene !== null || this.#moment !== null;
+  #holdAtScene({ frame, seconds }: NarratedScene): void {
+    const secondsRead = frame === this.#onScreen.frame ? (this.#millis() - this.#onScreen.sinceMillis) / 1_000 : 0;
+    this.#hold = { scene: { frame, seconds: Math.max(SHORTEST_SCENE_SECONDS, seconds - secondsRead) }, seconds: 0 };
+    this.#readScene = frame;
+    this.#onScreen = { frame, sinceMillis: this.#millis() };
   }
 
   #isAhead(frame: FrameNumber, cursor: FrameNumber): boolean {
@@ -177,32 +191,33 @@ export class ScenePacer {
   }
 
   #comingScene(cursor: FrameNumber): NarratedScene | undefined {
-    return [...this.#scenes, this.#visited].find((scene) => scene !== undefined && this.#isAhead(scene.frame, cursor));
+    return [...this.#notedScenes, this.#replayedScene].find((scene) => scene !== undefined && this.#isAhead(scene.frame, cursor));
   }
 
   /** Returns the next moment that needs a hold of its own before the scene. */
-  #comingMoment(cursor: FrameNumber, scene: NarratedScene): Moment | undefined {
+  #momentBefore(scene: NarratedScene, cursor: FrameNumber): Moment | undefined {
     const sceneTime = this.#lookahead.timeOf(scene.frame);
     const { flight } = this.#lookahead.pace();
     return this.#lookahead.moments().find(({ type, frame, time, parts }) => {
-      if (!this.#isAhead(frame, cursor) || sceneTime - time <= TOLD_FLIGHTS[type === 'win' ? 'win' : 'other'] * flight) return false;
-      const isDecisive = DECISIVE.has(type) || NETWORK_FAULTS.has(parts[0]?.command?.type);
+      const isToldByScene = sceneTime - time <= FLIGHTS_TOLD_BY_SCENE[type === 'win' ? 'win' : 'other'] * flight;
+      if (!this.#isAhead(frame, cursor) || isToldByScene) return false;
+      const isDecisive = DECISIVE_MOMENTS.has(type) || NETWORK_FAULTS.has(parts[0]?.command?.type);
       return isDecisive && this.#limits.allows(type, this.#lookahead.nodeCount());
     });
   }
 
-  /** Moves along the way to `end`. As elsewhere, playback is slower near a moment than between moments. */
-  #timeAfter(now: VirtualTime, end: VirtualTime, seconds: number): VirtualTime {
+  /** Returns the time that playback reaches in `seconds` on its way to `end`. As with headlines, it is slower near a moment. */
+  #timeOnWay(now: VirtualTime, end: VirtualTime, seconds: number): VirtualTime {
     const pace = this.#lookahead.pace();
     const start = this.#departure;
-    if (end - start < NO_WAY * pace.flight) return end + JUST_AFTER;
-    const between = this.#lookahead.moments().flatMap(({ time }) => (time > start && time < end ? time : []));
-    const times = [start, ...between, end];
-    const usual = times.reduce((sum, time, place) => sum + crossing(pace, time - (times[place - 1] ?? time)), 0);
-    const hurried = Math.max(usual / WAY.speedup, Math.min(usual, WAY.unhurried));
-    const duration = Math.min(WAY.most, Math.max(WAY.least, hurried));
-    const back = now - (times.findLast((time) => time <= now) ?? now);
-    const ahead = (times.find((time) => time > now) ?? now) - now;
-    return now + speedAt(pace, back, ahead) * (usual / duration) * seconds;
+    if (end - start < SHORTEST_WAY * pace.flight) return end + JUST_AFTER;
+    const momentTimes = this.#lookahead.moments().flatMap(({ time }) => (time > start && time < end ? time : []));
+    const times = [start, ...momentTimes, end];
+    const usualSeconds = times.reduce((sum, time, index) => sum + crossing(pace, time - (times[index - 1] ?? time)), 0);
+    const hurriedSeconds = Math.max(usualSeconds / WAY.speedup, Math.min(usualSeconds, WAY.unhurried));
+    const waySeconds = Math.min(WAY.most, Math.max(WAY.least, hurriedSeconds));
+    const sincePrevious = now - (times.findLast((time) => time <= now) ?? now);
+    const untilNext = (times.find((time) => time > now) ?? now) - now;
+    return now + speedAt(pace, sincePrevious, untilNext) * (usualSeconds / waySeconds) * seconds;
   }
 }
