@@ -17,6 +17,7 @@ import { Keeper } from './keep/keeper.ts';
 import { Links, NotFetched } from './keep/links.ts';
 import { linkContentOf, placeOf } from './opening/link-state.ts';
 import { Opener, type OpenOptions } from './opening/opener.ts';
+import { Startup } from './opening/startup.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
 import { RunLookahead } from './playback/lookahead.ts';
 import { Pacer } from './playback/pacer.ts';
@@ -91,18 +92,9 @@ export class Session extends RunQueries {
     this.#player = player;
     this.#stepper = new Stepper({ run, player, lookahead, store, queue, publish });
     this.#history = new History(this.run, this.#player, this.store);
-    this.#opener = new Opener({
-      session: this,
-      edges,
-      links: this.#links,
-      keeper: this.#keeper,
-      run: this.run,
-      player: this.#player,
-      history: this.#history,
-      ownsRun: () => this.#ownsRun(),
-      change: (task) => this.#change(task),
-      publish,
-    });
+    const opening = { session: this, edges, links: this.#links, keeper: this.#keeper, run, player, history: this.#history, publish };
+    this.#opener = new Opener({ ...opening, change: (task) => this.#change(task) });
+    const startup = new Startup({ ...opening, opener: this.#opener, ownsRun: () => this.#ownsRun() });
     this.parts = { run, player, stepper: this.#stepper, history: this.#history, queue, scheduler, loadProgram, publish };
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
@@ -110,9 +102,9 @@ export class Session extends RunQueries {
       edges.address.onChange((...change) => void this.#opener.followAddress(...change)),
       edges.address.onLeave?.(() => this.#keeper.flush()) ?? (() => {}),
     ];
-    edges.lease?.onTaken(() => void this.#queue.enqueue(() => this.#opener.takeOver()));
-    edges.lease?.onLost(() => void this.#queue.enqueue(() => this.#opener.stepBack()));
-    void this.#queue.enqueue(() => this.#opener.openFirst());
+    edges.lease?.onTaken(() => void this.#queue.enqueue(() => startup.takeOver()));
+    edges.lease?.onLost(() => void this.#queue.enqueue(() => startup.stepBack()));
+    void this.#queue.enqueue(() => startup.openFirstRun());
   }
 
   /** Virtual time of the playhead, microseconds, between frames; not whole. For the stage's one rAF loop. */

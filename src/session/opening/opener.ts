@@ -1,31 +1,28 @@
-/** Opens runs: at page load from the address or the saved state, and later from presets, links and scenarios. */
-import { type Decoded, type LinkContent, openingScenario, type Scenario, type Transfer } from '#scenario';
-import { type ClusterSetup, type FrameNumber, LIMITS } from '#sim';
+/** Replaces the open run by a preset, a link or a scenario. `Startup` opens the page's first run. */
+import type { Scenario, Transfer } from '#scenario';
+import type { ClusterSetup, FrameNumber } from '#sim';
 import type { SessionEdges } from '../edges.ts';
 import type { History } from '../history/history.ts';
 import type { Keeper } from '../keep/keeper.ts';
 import type { Links } from '../keep/links.ts';
-import type { Saved } from '../keep/saved.ts';
 import type { Player } from '../playback/player.ts';
-import { clampSpeed } from '../playback/playhead.ts';
 import { isRecorded } from '../run/act-limits.ts';
 import { isEarlierState, lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
-import type { SimulatedRun } from '../run/simulated-run.ts';
-import { enterRun, notify, type OriginalSlide, SPEED, stop, update } from '../state/store.ts';
+import { enterRun, notify, SPEED, stop } from '../state/store.ts';
 import { applyLinkContent, type LinkTarget } from './link-state.ts';
 
 /** The parts of a session that opening a run uses. */
 export interface OpenerContext {
   readonly session: LinkTarget;
   readonly edges: Pick<SessionEdges, 'address' | 'isNewVisit' | 'slot' | 'lease'>;
+  /** Decodes links, and loads the presets that they name. */
   readonly links: Links;
+  /** Writes the address bar and the saved state. */
   readonly keeper: Keeper;
   readonly run: RegionRun;
   readonly player: Player;
   readonly history: History;
-  /** Returns false while another tab owns the run. */
-  readonly ownsRun: () => boolean;
   /** Queues a task that changes the run. The task is refused while another tab owns the run. */
   readonly change: (task: () => Promise<void> | void) => Promise<void>;
   /** Publishes the position to the store, the address bar and the saved state. */
@@ -43,74 +40,32 @@ interface ReplaceOptions extends OpenOptions {
   /** The new run is a change of the open one, so a slide keeps its original. */
   readonly isChange?: boolean;
   readonly keepsTitle?: boolean;
-  /** Runs before the new run is published. */
+  /** Runs once the new run is in place, but before any listener of the store sees it. */
   readonly onOpen?: () => void;
 }
 
-/** In the order of their calls. The last two run in the batch that publishes the new run, before and after the playhead is set. */
-interface OpenHooks {
-  readonly beforeSwitch?: () => Promise<void>;
-  readonly onSwitch?: () => void;
-  readonly onOpen?: (() => void) | undefined;
-}
-
+/**
+ * Owns the order of the requests to open a run, and gives each opened run its id.
+ *
+ * Invariants:
+ * - Only the latest request counts. A newer one cancels the build of an earlier one, which then changes nothing.
+ * - The open run stays until its replacement has been built, and the store then changes in one batch.
+ * - Each replacement is one undo step.
+ */
 export class Opener {
   readonly #context: OpenerContext;
-  /** Incremented by every request to open a run. Only the latest request is carried out. */
   #requestCount = 0;
   #lastRunId = 0;
-  /** The frame at which the run opened by default, until the playhead leaves it. */
-  #startFrame: FrameNumber | undefined;
-  /** The scenario as it was last restored from the saved state, which may have come from another tab. */
-  #restoredScenario: Scenario | undefined;
+  /** The frame at which the run opened because no step was asked for. It is cleared when the playhead leaves it. */
+  #defaultFrame: FrameNumber | undefined;
 
   constructor(context: OpenerContext) {
     this.#context = context;
   }
 
-  /** Opens the first run of the page. Call it from the task queue. If it fails, the address is opened again once its code is available. */
-  async openFirst(): Promise<void> {
-    try {
-      await this.#restoreOrOpenAddress();
-    } catch (error) {
-      const { edges, links, keeper } = this.#context;
-      const [address, request] = [edges.address.read(), this.#requestCount];
-      // Recovery may need a reload, which must find the link.
-      if (address !== '') keeper.hold(address);
-      void links.whenAvailable(address).then(() => (request === this.#requestCount ? this.followAddress(address) : undefined));
-      throw error;
-    }
-  }
-
-  /** Continues from the saved state of a tab that has closed, and keeps this tab's playhead. Call it from the task queue. */
-  async takeOver(): Promise<void> {
-    const { session, edges, player } = this.#context;
-    const { notice } = session.store.getState();
-    const saved = edges.slot.read();
-    if (saved !== undefined) await this.#restore({ ...saved, cursor: Math.min(player.cursor(), saved.head), now: player.now() });
-    update(session.store, { access: 'write' });
-    // A notice about the disks takes precedence.
-    if (session.store.getState().notice === notice) notify(session.store, 'tab-taken-over', '');
-  }
-
-  /**
-   * Leaves the disks to a tab that was taken for closed. This tab becomes read-only again; if the user has changed the run here, it
-   * continues with a copy instead, so that neither tab loses work. Call it from the task queue.
-   */
-  async stepBack(): Promise<void> {
-    const { session, edges, run, ownsRun } = this.#context;
-    if (ownsRun()) return;
-    const isChanged = this.#restoredScenario !== run.scenario();
-    if (isChanged) await edges.lease?.startAnew();
-    // A rebuilt run has in-process nodes, so this ends the workers.
-    const built = await run.make(run.scenario(), run.head(), 'ignore');
-    if (built !== undefined) run.take(built);
-    update(session.store, { playing: false, access: isChanged ? 'write' : 'look' });
-    notify(session.store, isChanged ? 'tab-diverged' : 'other-tab', '');
-  }
-
+  /** Opens the same preset or cluster with another random seed. */
   reseed(seed: number): Promise<void> {
-    return this.#requestWithEntry(async () => {
+    return this.#requestWithBrowserEntry(async () => {
       const { run, links } = this.#context;
       const scenario = run.scenario();
       const { versus } = this.#context.session.store.getState();
@@ -119,7 +74,7 @@ export class Opener {
   }
 
   openPreset(id: string): Promise<void> {
-    return this.#requestWithEntry(async () => {
+    return this.#requestWithBrowserEntry(async () => {
       const { session, links } = this.#context;
       const scenario = await links.presetScenario(id, undefined);
       return scenario === undefined ? notify(session.store, 'unknown-preset', id) : this.#replace(scenario, undefined);
@@ -127,7 +82,7 @@ export class Opener {
   }
 
   openLink(fragment: string): Promise<void> {
-    return this.#requestWithEntry(async () => void (await this.#openLink(fragment, true)));
+    return this.#requestWithBrowserEntry(async () => void (await this.#openLink(fragment, true)));
   }
 
   openScenario(scenario: Scenario, step: FrameNumber | undefined, { addsBrowserEntry = true, versus }: OpenOptions): Promise<void> {
@@ -154,6 +109,7 @@ export class Opener {
     return addsBrowserEntry;
   }
 
+  /** Opens a changed slide as it was before the change. */
   openOriginal(): Promise<void> {
     const { session } = this.#context;
     return this.#request(async () => {
@@ -183,7 +139,10 @@ export class Opener {
     return result;
   }
 
-  /** Opens the link that the address bar now shows, after an edit or the browser's Back button. */
+  /**
+   * Opens the link that the address bar now shows, after an edit or the browser's Back button. `AddressBar.onChange` explains the flags.
+   * A link that cannot be read stays in the address bar, where the user can correct it.
+   */
   followAddress(fragment: string, isRevisit = false, isOfOpenRun = false): Promise<void> {
     return this.#request(async () => {
       const { keeper, publish } = this.#context;
@@ -202,7 +161,10 @@ export class Opener {
     });
   }
 
-  /** Returns true if the open run has commands that `fragment` lacks. It then stays open, and any other commands become a branch. */
+  /**
+   * An entry of the browser's history can describe an earlier state of the open run. If the open run has commands that the entry lacks,
+   * this returns true and the run stays open. Any commands that only the entry has become a branch.
+   */
   async #keepNewerWork(fragment: string): Promise<boolean> {
     const { edges, links, run, history } = this.#context;
     const link = await links.decodeAddress(fragment, edges.slot.runs);
@@ -216,12 +178,12 @@ export class Opener {
   /** Returns true while the playhead rests where the run opened by default. Once it has moved or played, false until the next open. */
   trackStart(): boolean {
     const { session, player } = this.#context;
-    if (player.cursor() !== this.#startFrame || session.store.getState().playing) this.#startFrame = undefined;
-    return this.#startFrame !== undefined;
+    if (player.cursor() !== this.#defaultFrame || session.store.getState().playing) this.#defaultFrame = undefined;
+    return this.#defaultFrame !== undefined;
   }
 
   /** Like `#request`, for a run that gets its own entry in the browser's history. */
-  #requestWithEntry(task: () => Promise<void>): Promise<void> {
+  #requestWithBrowserEntry(task: () => Promise<void>): Promise<void> {
     this.#context.edges.address.willPush?.();
     return this.#request(task);
   }
@@ -230,95 +192,14 @@ export class Opener {
   #request(task: () => Promise<void>): Promise<void> {
     this.#context.run.cancelBuild('outdated');
     this.#requestCount += 1;
-    const request = this.#requestCount;
-    return this.#context.change(() => (request === this.#requestCount ? task() : undefined));
+    const isLatest = this.watchForOtherRequests();
+    return this.#context.change(() => (isLatest() ? task() : undefined));
   }
 
-  async #restoreOrOpenAddress(): Promise<void> {
-    const { session, edges, links, keeper, player, ownsRun } = this.#context;
-    await edges.lease?.decided;
-    const saved = edges.slot.read();
-    const address = edges.address.read();
-    // A reload may bring the address before the last. On a new visit, the user has asked for that earlier run.
-    const savedAddresses = edges.isNewVisit ? saved?.addresses.slice(-1) : saved?.addresses;
-    const isSavedAddress = address === '' || edges.address.isCovered?.() === true || savedAddresses?.includes(address) === true;
-    const other = saved === undefined || isSavedAddress ? undefined : await links.decodeAddress(address, edges.slot.runs);
-    // A link that cannot be read does not cost the tab its run.
-    if (saved !== undefined && other?.ok !== true && (await this.#restore(saved))) {
-      if (other !== undefined) {
-        keeper.hold(address);
-        notify(session.store, `kept.link.${other.problem.code}`, other.problem.detail);
-      }
-      if (ownsRun()) return;
-      update(session.store, { access: 'look' });
-      return notify(session.store, 'other-tab', '');
-    }
-    // This is not the run that another tab may own, so it needs a lease of its own.
-    await edges.lease?.startAnew();
-    const link = other ?? (address === '' ? undefined : await links.decodeAddress(address, edges.slot.runs));
-    if (link?.ok === true) return this.#openFirstLink(link.value);
-    await this.#open(openingScenario(), lastBoot(openingScenario()), {});
-    this.#startFrame = player.cursor();
-    session.store.setState({ isFirst: link === undefined });
-    if (link?.ok !== false) return;
-    keeper.hold(address);
-    notify(session.store, `link.${link.problem.code}`, link.problem.detail);
-  }
-
-  /** Shows the linked step as soon as it is computed. The steps up to the link's last command follow while the session is busy. */
-  async #openFirstLink(link: LinkContent): Promise<void> {
-    const { session, links, run, player, publish } = this.#context;
-    const { scenario } = link;
-    await run.begin(scenario);
-    const step = link.step ?? (await links.presetStart(scenario)) ?? lastBoot(scenario);
-    let isShown = false;
-    const show = (world: SimulatedRun): void => {
-      isShown = true;
-      run.take(world, () => {
-        this.#enterNewRun();
-        const frame = run.frames().at(step);
-        player.show(frame.number, frame.time);
-        if (link.step === undefined) this.#startFrame = frame.number;
-        applyLinkContent(session, link);
-        publish();
-      });
-    };
-    const showEarly = (world: SimulatedRun): void => {
-      show(world);
-      update(session.store, { status: 'busy' });
-    };
-    // A link's region may come into being only later, and a program's link holds the recording of the whole run.
-    const needsWholeRun = (link.region ?? 1) > 1 || scenario.cluster.code !== undefined;
-    const built = await run.make(scenario, step, 'keep-partial', needsWholeRun ? undefined : showEarly);
-    if (built === undefined) return;
-    if (!isShown) show(built);
-    else if (built.isFull()) stop(session.store, 'limit-kept');
-    this.#keepUnfinishedAsBranch(scenario, step);
-  }
-
-  /** Restores the run, the position and the branches from before a reload. Returns false if the saved state cannot be read. */
-  async #restore(saved: Saved): Promise<boolean> {
-    const { session, edges, links, run, player, history } = this.#context;
-    const link = await links.decodeAddress(saved.link, edges.slot.runs);
-    if (!link.ok || saved.head > LIMITS.frames) return false;
-    const { scenario } = link.value;
-    if (session.store.getState().status === 'opening') await run.begin(scenario);
-    const built = await run.make(scenario, saved.head, 'keep-partial');
-    if (built === undefined) return true;
-    const branches = await links.decodeBranches(saved.branches ?? []);
-    const [original] = await links.decodeBranches(saved.original === undefined ? [] : [saved.original]);
-    const isOtherRun = scenario.name !== run.scenario().name || lastCommonFrame(scenario, run.scenario()) < 0;
-    run.take(built, () => {
-      if (isOtherRun) this.#enterNewRun();
-      session.store.setState({ speed: clampSpeed(saved.speed), original: originalOf(original) });
-      applyLinkContent(session, link.value);
-      history.restore(branches);
-      this.#keepUnfinishedAsBranch(scenario, saved.head);
-      player.show(Math.floor(saved.cursor), saved.now);
-    });
-    this.#restoredScenario = run.scenario();
-    if (saved.live) await run.restoreMachines();
-    return true;
+  /** Returns a function that is true until the next request to open a run. */
+  watchForOtherRequests(): () => boolean {
+    const count = this.#requestCount;
+    return () => count === this.#requestCount;
   }
 
   /** Returns false if the link cannot be read. */
@@ -333,73 +214,66 @@ export class Opener {
     return true;
   }
 
-  /** Replaces the open run as one undo step. */
+  /** Builds a scenario on the main thread, and shows it at `step` in place of the open run. */
   async #replace(scenario: Scenario, step: FrameNumber | undefined, options: ReplaceOptions = {}): Promise<void> {
-    const { session, keeper, run, history } = this.#context;
-    const { addsBrowserEntry = true, isChange = false, keepsTitle = false, versus = null, onOpen } = options;
+    const { session, keeper, run, history, publish } = this.#context;
+    const { addsBrowserEntry = true, isChange = false, onOpen } = options;
     session.store.setState({ playing: false, notice: null });
     const before = history.current();
     const isOtherScenario = scenario.name !== run.scenario().name;
-    await this.#open(scenario, step, {
-      beforeSwitch: async () => {
-        if (addsBrowserEntry) await keeper.turnPage();
-      },
-      onSwitch: () => {
-        // The same scenario with another seed keeps the chosen speed and view.
-        const defaults = isOtherScenario && { speed: SPEED.initial, tempo: 1, view: null };
-        session.store.setState({ chosenRegion: null, bookmarks: [], original: null, versus, versusStep: null, ...defaults });
-        if (!isChange && !keepsTitle) session.store.setState({ title: '' });
-        run.restLocally();
-        if (isChange) history.recordChange(before);
-        else history.record(before);
-      },
-      onOpen: () => {
-        // The changed run has a new id by now.
-        if (isChange) history.markChanged();
-        onOpen?.();
-      },
+    const firstFrame = step ?? (await this.defaultStepOf(scenario));
+    const built = await run.make(scenario, firstFrame, 'keep-partial');
+    if (built === undefined) return;
+    if (addsBrowserEntry) await keeper.turnPage();
+    run.take(built, () => {
+      this.#resetChoices(isOtherScenario, options);
+      run.restLocally();
+      if (isChange) history.recordChange(before);
+      else history.record(before);
+      this.assignRunId();
+      // `recordChange` has marked the earlier id.
+      if (isChange) history.markChanged();
+      this.keepUnfinishedAsBranch(scenario, firstFrame);
+      this.showFirstFrame(firstFrame, step === undefined);
+      onOpen?.();
+      publish();
     });
     // Otherwise a lesson's address would name the previous run for a moment, and Forward or a copy would open that.
     if (!addsBrowserEntry && isOtherScenario) void keeper.ready().then(() => keeper.flush());
   }
 
-  /**
-   * Builds a scenario on in-process nodes and shows it at `wanted`. By default a preset opens at its first scene, and any other run after its
-   * nodes have booted. Nothing changes if a newer request cancels the build.
-   */
-  async #open(scenario: Scenario, wanted: FrameNumber | undefined, { beforeSwitch, onSwitch, onOpen }: OpenHooks): Promise<void> {
-    const { links, run, player, publish } = this.#context;
-    const step = wanted ?? (await links.presetStart(scenario)) ?? lastBoot(scenario);
-    const built = await run.make(scenario, step, 'keep-partial');
-    if (built === undefined) return;
-    await beforeSwitch?.();
-    run.take(built, () => {
-      onSwitch?.();
-      this.#enterNewRun();
-      this.#keepUnfinishedAsBranch(scenario, step);
-      const frame = run.frames().at(step);
-      this.#startFrame = undefined;
-      player.show(frame.number, frame.time);
-      if (wanted === undefined) this.#startFrame = frame.number;
-      onOpen?.();
-      publish();
-    });
+  /** Clears what the user had chosen for the previous run. */
+  #resetChoices(isOtherScenario: boolean, { isChange, keepsTitle, versus = null }: ReplaceOptions): void {
+    const { store } = this.#context.session;
+    store.setState({ chosenRegion: null, bookmarks: [], original: null, versus, versusStep: null });
+    // The same scenario with another seed keeps the chosen speed and view.
+    if (isOtherScenario) store.setState({ speed: SPEED.initial, tempo: 1, view: null });
+    if (!isChange && !keepsTitle) store.setState({ title: '' });
   }
 
-  #enterNewRun(): void {
+  /** Unless a step is asked for, a preset opens at its first scene, and any other run after its nodes have booted. */
+  async defaultStepOf(scenario: Scenario): Promise<FrameNumber> {
+    return (await this.#context.links.presetStart(scenario)) ?? lastBoot(scenario);
+  }
+
+  /** Gives the open run a new id, by which the UI knows that it must reset what it keeps about a run. */
+  assignRunId(): void {
     this.#lastRunId += 1;
     enterRun(this.#context.session.store, this.#lastRunId);
   }
 
-  /** If the user stopped the build before its last command, keeps the whole scenario as a branch. */
-  #keepUnfinishedAsBranch(scenario: Scenario, head: FrameNumber): void {
+  /** Puts the playhead on the frame at which a run opens. `isDefault` says that nobody asked for this step. */
+  showFirstFrame(step: FrameNumber, isDefault: boolean): void {
+    const { run, player } = this.#context;
+    const frame = run.frames().at(step);
+    this.#defaultFrame = undefined;
+    player.show(frame.number, frame.time);
+    if (isDefault) this.#defaultFrame = frame.number;
+  }
+
+  /** If the user stopped the build before the scenario's last command, keeps the whole scenario as a branch. */
+  keepUnfinishedAsBranch(scenario: Scenario, head: FrameNumber): void {
     const { run, history } = this.#context;
     if (run.isStopped() && run.scenario() !== scenario) history.addBranch({ ...history.current(), scenario, head, cursor: head, now: 0 });
   }
-}
-
-function originalOf(link: Decoded<LinkContent> | undefined): OriginalSlide | null {
-  if (link?.ok !== true) return null;
-  const { scenario, step = 0, bookmarks = [], versus } = link.value;
-  return { scenario, step, bookmarks, versus };
 }
