@@ -26,7 +26,7 @@ export async function addCommandsToBranch(session: AnySession, { run }: SessionP
   if (scenario.acts[kept]?.after !== shown[0]) return undefined;
   const branch = versus.scenario;
   const place = { branch, after: shown[1], delay };
-  const { program } = run.world().engine;
+  const { program } = run.simulated().engine;
   const transfer = await run.inSlices(transferToBranch(run.played(), scenario.acts.length - kept, place, { program }));
   if (transfer === undefined) return undefined;
   session.amendVersus(await branchVersus(transfer.scenario));

@@ -4,7 +4,7 @@
  *
  * Invariants:
  * - All work that waits runs in the first session's queue, so it keeps its order among commands and steps.
- * - The second run follows the playhead only while it was made from the first run's present world, scenario and `versus`.
+ * - The second run follows the playhead only while it was made from the first run's present build, scenario and `versus`.
  * - Only the user's choice of a comparison is an undo step. What follows from a command or a problem amends the current one.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -83,8 +83,8 @@ export interface ComparedRuns {
 interface Current extends ComparedRuns {
   readonly text: string;
   readonly source: Scenario;
-  /** The first run's world, which every rebuild replaces. */
-  readonly sourceWorld: SimulatedRun;
+  /** The first run as it was built. Every rebuild replaces it. */
+  readonly sourceRun: SimulatedRun;
   readonly runId: number;
   readonly playhead: SharedPlayhead;
   readonly findOutcome: OutcomeFinder;
@@ -248,7 +248,7 @@ export class Comparison {
     const { versus, runId } = this.sessions[0].store.getState();
     const { run } = this.#first;
     if (current?.text !== versus || current.runId !== runId) return undefined;
-    return current.source === run.scenario() && current.sourceWorld === run.world() ? current : undefined;
+    return current.source === run.scenario() && current.sourceRun === run.simulated() ? current : undefined;
   }
 
   #onChange(): void {
@@ -302,22 +302,22 @@ export class Comparison {
       return;
     }
     if (read.versus.type === 'branch') history.keepBranch(read.versus.scenario);
-    const { world, anchors, firstCommands, transfer = continued } = made;
+    const { built, anchors, firstCommands, transfer = continued } = made;
     const { store } = second;
     store.batch(() => {
-      this.#secondRun.take(world);
-      const { name, seed, acts } = world.scenario();
-      update(store, { status: 'ready', name, seed, acts: acts.length, cursor: Math.min(store.getState().cursor, world.frames.head()) });
+      this.#secondRun.take(built);
+      const { name, seed, acts } = built.scenario();
+      update(store, { status: 'ready', name, seed, acts: acts.length, cursor: Math.min(store.getState().cursor, built.frames.head()) });
       if (previous === undefined) enterRun(store, store.getState().runId + 1);
       const alignment = new Alignment([framesOf(run), framesOf(this.#secondRun)], anchors);
-      const rule = ruleOfComparison(source, text, { program: run.world().engine.program });
+      const rule = ruleOfComparison(source, text, { program: run.simulated().engine.program });
       const playhead = new SharedPlayhead(this.#first, this.#secondRun, [first.store, store], alignment, rule?.pair.harm);
       const hasEnded = mapPair([run, this.#secondRun], (each) => () => each.isAtLimit() || !Number.isFinite(each.horizon()));
       const findOutcome = rule ? finderOf(rule.pair.harm, alignment) : this.#options.outcomeFinder(this.sessions, alignment, hasEnded);
       const story = rule !== undefined && isRuleName(source.name) ? scenesOfRule(rule) : undefined;
-      const storyRuns = story && rule && mapPair([run.world(), world], (each, side) => replayed(each, rule.pair.harm[side]));
+      const storyRuns = story && rule && mapPair([run.simulated(), built], (each, side) => replayed(each, rule.pair.harm[side]));
       const runs = { versus: read.versus, alignment, transfer, rule, story, storyRuns };
-      const inputs = { text, source, sourceWorld: run.world(), runId };
+      const inputs = { text, source, sourceRun: run.simulated(), runId };
       this.#current = { ...runs, ...inputs, playhead, findOutcome, firstCommands, difference: { searched: -1 } };
       const isAtRestored = restored?.[0].cursor === player.cursor() && !first.store.getState().playing;
       if (isAtRestored) playhead.show(mapPair(restored, ({ cursor }) => cursor));
@@ -430,9 +430,9 @@ function finderOf(frames: Pair<FrameNumber>, { runs }: Alignment): OutcomeFinder
   return () => SIDES.find((side) => runs[side].head() < frames[side]) ?? frames;
 }
 
-function replayed(world: SimulatedRun, last: FrameNumber): PlayedRun {
-  const scenario = world.scenario();
-  return { scenario, frames: runScenario(scenario, last, { program: world.engine.program }).frames };
+function replayed(run: SimulatedRun, last: FrameNumber): PlayedRun {
+  const scenario = run.scenario();
+  return { scenario, frames: runScenario(scenario, last, { program: run.engine.program }).frames };
 }
 
 function framesOf(run: RegionRun): Alignment['runs'][0] {

@@ -11,9 +11,9 @@ export async function makeSecondRun(
   second: RegionRun,
   versus: Versus,
   head: FrameNumber,
-): Promise<(SecondRun & { readonly world: SimulatedRun }) | undefined> {
+): Promise<(SecondRun & { readonly built: SimulatedRun }) | undefined> {
   const { program } = await loadEngine(secondCluster(run.scenario(), versus), loadProgram);
   const made = await run.inSlices(secondRunInSteps(run.played(), versus, { program }));
-  const world = made && (await second.make(made.scenario, Math.max(head, made.frames.length - 1), 'ignore'));
-  return world && { ...made, world };
+  const built = made && (await second.make(made.scenario, Math.max(head, made.frames.length - 1), 'ignore'));
+  return built && { ...made, built };
 }

@@ -69,7 +69,7 @@ export class SharedPlayhead {
   }
 
   #extendSecond(): boolean {
-    return !this.#runs[1].isAtLimit() && this.#runs[1].world().stepLocally();
+    return !this.#runs[1].isAtLimit() && this.#runs[1].simulated().stepLocally();
   }
 
   /** Returns the frame with its counterpart, which is made if necessary. */

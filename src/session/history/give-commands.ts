@@ -34,7 +34,7 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
   const acts = actsUpTo(before.scenario, before.cursor);
   const firstReplaced = commandAt(run, acts.length);
   const at = Math.floor(player.now());
-  if (!player.isAtHead() || run.world().engine.program?.isRemote === true) run.setBusy();
+  if (!player.isAtHead() || run.simulated().engine.program?.isRemote === true) run.setBusy();
   const publishFirst = (): void => {
     history.recordCommands(before);
     update(store, { replacedCommands: before.scenario.acts.length - acts.length, firstReplaced });
@@ -46,10 +46,10 @@ export async function giveCommands(context: CommandContext, wanted: readonly [Co
     return true;
   }
   // The commands go to the rebuilt run before it is shown, so the page never sees the future cut off without them.
-  const world = await run.make({ ...before.scenario, acts }, before.cursor, 'discard');
-  if (world === undefined) return false;
-  for (const command of commands) await world.act(command, at);
-  run.take(world, publishFirst);
+  const rebuilt = await run.make({ ...before.scenario, acts }, before.cursor, 'discard');
+  if (rebuilt === undefined) return false;
+  for (const command of commands) await rebuilt.act(command, at);
+  run.take(rebuilt, publishFirst);
   return true;
 }
 

@@ -214,9 +214,9 @@ export class History {
 
   /** Builds the scenario and publishes it with `publish`. Nothing changes if the build is cancelled. */
   async #rebuild(scenario: Scenario, head: number, publish: () => void): Promise<void> {
-    const world = await this.#run.make(scenario, head, 'discard');
-    if (world === undefined) return;
-    this.#run.take(world, publish);
+    const rebuilt = await this.#run.make(scenario, head, 'discard');
+    if (rebuilt === undefined) return;
+    this.#run.take(rebuilt, publish);
     if (this.#run.isLive()) this.#run.goLive();
   }
 }

@@ -19,13 +19,13 @@ export interface DiskDifferences {
   readonly changed: readonly NodeId[];
 }
 
-/** The machines whose disks are not as the frames say. `world` has local machines and stands at the saved head. */
-export async function differingDisks(world: SimulatedRun, room: MachineRoom, scheduler: Scheduler): Promise<DiskDifferences> {
-  const ids = [...world.hosts.durableFiles().keys()].sort((a, b) => a - b);
-  const disks = new Map(await Promise.all(ids.map(async (id) => [id, await room.inspect(id, world.configOf(id))] as const)));
-  let differing = stillDiffering(ids, world, disks);
+/** The machines whose disks are not as the frames say. `run` has local machines and stands at the saved head. */
+export async function differingDisks(run: SimulatedRun, room: MachineRoom, scheduler: Scheduler): Promise<DiskDifferences> {
+  const ids = [...run.hosts.durableFiles().keys()].sort((a, b) => a - b);
+  const disks = new Map(await Promise.all(ids.map(async (id) => [id, await room.inspect(id, run.configOf(id))] as const)));
+  let differing = stillDiffering(ids, run, disks);
   if (differing.length === 0) return { gone: [], changed: [] };
-  const ahead = await SimulatedRun.build(world.scenario(), world.frames.head(), [], scheduler, () => true, world.engine);
+  const ahead = await SimulatedRun.build(run.scenario(), run.frames.head(), [], scheduler, () => true, run.engine);
   for (let made = 0; made < EVENTS_AHEAD && differing.length > 0; made += 1) {
     if ((await ahead.step()) !== 'stepped') break;
     differing = stillDiffering(differing, ahead, disks);
@@ -34,9 +34,9 @@ export async function differingDisks(world: SimulatedRun, room: MachineRoom, sch
   return { gone: differing.filter(isGone), changed: differing.filter((id) => !isGone(id)) };
 }
 
-/** Of `ids`, those whose disk is not what `world` says. */
-function stillDiffering(ids: readonly NodeId[], world: SimulatedRun, disks: ReadonlyMap<NodeId, DiskFiles | undefined>): readonly NodeId[] {
-  const durable = world.hosts.durableFiles();
+/** Of `ids`, those whose disk is not what `run` says. */
+function stillDiffering(ids: readonly NodeId[], run: SimulatedRun, disks: ReadonlyMap<NodeId, DiskFiles | undefined>): readonly NodeId[] {
+  const durable = run.hosts.durableFiles();
   return ids.filter((id) => {
     const found = disks.get(id);
     return found !== undefined && !sameFiles(found, durable.get(id));

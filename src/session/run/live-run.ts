@@ -31,7 +31,7 @@ export class LiveRun implements Run {
   readonly #loadProgram: ProgramLoader;
   readonly #room: MachineRoom | undefined;
   readonly #handover: Handover | undefined;
-  #world: SimulatedRun;
+  #simulated: SimulatedRun;
   /** The user has played or changed this run, so its nodes belong in workers, also after a rebuild. */
   #live = false;
   /** False while another tab has this run: then it is only looked at. */
@@ -54,27 +54,27 @@ export class LiveRun implements Run {
     this.#handover = room && new Handover(room, store, mayWrite, onHandedOver);
     this.#loadProgram = loadProgram;
     this.#mayWrite = mayWrite;
-    this.#world = SimulatedRun.origin(first);
+    this.#simulated = SimulatedRun.origin(first);
     this.#room = room;
     this.#scheduler = scheduler;
     this.#store = store;
   }
 
-  /** Another one after every rebuild. */
-  world(): SimulatedRun {
-    return this.#world;
+  /** Returns the run with its frames and its simulation. Every rebuild replaces it. */
+  simulated(): SimulatedRun {
+    return this.#simulated;
   }
 
   frames(): Frames {
-    return this.#world.frames;
+    return this.#simulated.frames;
   }
 
   head(): FrameNumber {
-    return this.#world.frames.head();
+    return this.#simulated.frames.head();
   }
 
   scenario(): Scenario {
-    return this.#world.scenario();
+    return this.#simulated.scenario();
   }
 
   isLive(): boolean {
@@ -88,7 +88,7 @@ export class LiveRun implements Run {
 
   /** The time of the next event at the live end; virtual time waits there. */
   horizon(): VirtualTime {
-    return this.#world.due() ?? Number.POSITIVE_INFINITY;
+    return this.#simulated.due() ?? Number.POSITIVE_INFINITY;
   }
 
   /** One live event, within the limits. */
@@ -101,43 +101,43 @@ export class LiveRun implements Run {
       stop(this.#store, 'limit-frames');
       return 'quiet';
     }
-    if (this.#world.isFull()) {
+    if (this.#simulated.isFull()) {
       stop(this.#store, 'limit-kept');
       return 'quiet';
     }
-    const result = await this.#world.step();
-    if (result === 'quiet' && this.#world.isAtEndOfRecording()) stop(this.#store, 'recording-end');
-    else if (result === 'quiet') stopAtQuietEnd(this.#store, this.#world.frames.last());
+    const result = await this.#simulated.step();
+    if (result === 'quiet' && this.#simulated.isAtEndOfRecording()) stop(this.#store, 'recording-end');
+    else if (result === 'quiet') stopAtQuietEnd(this.#store, this.#simulated.frames.last());
     if (result === 'lost') await this.#recover(this.scenario());
     // The event may have started a new node.
     this.goLive();
-    if (this.#world.frames.last().flights.length >= LIMITS.flights) stop(this.#store, 'limit-flights');
+    if (this.#simulated.frames.last().flights.length >= LIMITS.flights) stop(this.#store, 'limit-flights');
     return result;
   }
 
   /** Makes one more event without starting workers or showing a notice. Returns false if the run has none, or has reached a limit. */
   async extend(): Promise<boolean> {
-    if (this.isAtLimit() || this.#world.due() === undefined) return false;
-    return (this.#live ? await this.step() : await this.#world.step()) !== 'quiet';
+    if (this.isAtLimit() || this.#simulated.due() === undefined) return false;
+    return (this.#live ? await this.step() : await this.#simulated.step()) !== 'quiet';
   }
 
   isAtLimit(): boolean {
-    return this.head() >= LIMITS.frames || this.#world.isFull();
+    return this.head() >= LIMITS.frames || this.#simulated.isFull();
   }
 
   /** Does the command as the next event at the live end. `publish` runs as soon as its frame exists. */
   async act(command: Command, at: VirtualTime, publish: () => void): Promise<void> {
-    const world = this.#world;
-    const act = world.nextAct(command, at);
-    if ((await world.act(command, at, publish)) !== 'lost') return;
-    await this.#recover({ ...world.scenario(), acts: [...world.scenario().acts, act] }, publish);
+    const run = this.#simulated;
+    const act = run.nextAct(command, at);
+    if ((await run.act(command, at, publish)) !== 'lost') return;
+    await this.#recover({ ...run.scenario(), acts: [...run.scenario().acts, act] }, publish);
   }
 
-  /** After the loss of a machine: a node is a function of what it was told, so the same world is made again on new machines. */
+  /** After the loss of a machine: a node is a function of what it was told, so the same run is made again on new machines. */
   async #recover(scenario: Scenario, publish?: () => void): Promise<void> {
     notify(this.#store, this.#room?.trouble() ?? 'machine-lost', '');
-    const world = await this.make(scenario, this.head(), 'ignore');
-    if (world !== undefined) this.take(world, publish);
+    const run = await this.make(scenario, this.head(), 'ignore');
+    if (run !== undefined) this.take(run, publish);
     this.goLive();
   }
 
@@ -146,7 +146,7 @@ export class LiveRun implements Run {
     // A user's program has a worker of its own, and a recording needs none.
     if (this.scenario().cluster.code !== undefined || !this.#mayWrite()) return;
     this.#live = true;
-    this.#handover?.start(this.#world.hosts);
+    this.#handover?.start(this.#simulated.hosts);
   }
 
   /** True if all nodes run in their workers. Only then can a reload expect the databases to match the run. */
@@ -163,19 +163,19 @@ export class LiveRun implements Run {
     const room = this.#room;
     if (room === undefined || !this.#mayWrite() || this.scenario().cluster.code !== undefined) return;
     await this.pendingHandover();
-    const differing = await differingDisks(this.#world, room, this.#scheduler);
+    const differing = await differingDisks(this.#simulated, room, this.#scheduler);
     if (differing.gone.length > 0) notify(this.#store, 'disk-gone', differing.gone.join(', '));
     else if (differing.changed.length > 0) notify(this.#store, 'disk-differs', differing.changed.join(', '));
     this.goLive();
   }
 
-  /** The world of another scenario before anything: what can be shown truly until it is made. */
+  /** Shows frame 0 of another scenario, which is all that is known of its run until that has been built. */
   async begin(scenario: Scenario): Promise<void> {
     const origin = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, this.#loadProgram));
     this.take(origin, () => update(this.#store, { name: scenario.name, seed: scenario.seed }));
   }
 
-  /** Makes the world of `scenario` up to `head`, on local machines of its own; undefined if the build was cancelled. Frames that it has in common with this run are the same objects. */
+  /** Makes the run of `scenario` up to `head`, on local machines of its own; undefined if the build was cancelled. Frames that it has in common with this run are the same objects. */
   async make(
     scenario: Scenario,
     head: FrameNumber,
@@ -194,10 +194,10 @@ export class LiveRun implements Run {
       return onCancel === 'ignore' || this.#cancelReason === undefined;
     };
     const engine = await loadEngine(scenario.cluster, this.#loadProgram);
-    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#scheduler, onProgress, engine, onHead);
+    const run = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#scheduler, onProgress, engine, onHead);
     update(this.#store, { opening: null });
     return this.#cancelReason === undefined || onCancel === 'ignore' || (this.#cancelReason === 'stopped' && onCancel === 'keep-partial')
-      ? world
+      ? run
       : undefined;
   }
 
@@ -236,16 +236,16 @@ export class LiveRun implements Run {
   }
 
   /**
-   * Replaces the world. `publish` must bring the store in line with it, unless the new world has the same frames. Listeners run only
+   * Replaces the run. `publish` must bring the store in line with it, unless the new run has the same frames. Listeners run only
    * after that, so none sees the new frames with the old cursor.
    */
-  take(world: SimulatedRun, publish?: () => void): void {
+  take(run: SimulatedRun, publish?: () => void): void {
     this.#store.batch(() => {
       this.#handover?.cancel();
-      this.#world.hosts.close();
-      this.#world = world;
+      this.#simulated.hosts.close();
+      this.#simulated = run;
       this.#store.setState({ storage: 'memory' });
-      if (world.isFull()) stop(this.#store, 'limit-kept');
+      if (run.isFull()) stop(this.#store, 'limit-kept');
       publish?.();
     });
   }
@@ -262,9 +262,9 @@ export class LiveRun implements Run {
     if (this.#store.getState().status === 'ready') this.#store.setState({ status: 'busy' });
   }
 
-  /** The world as it was at that frame, on local machines of its own; undefined as soon as it is not wanted any more. */
+  /** The run as it was at that frame, on local machines of its own; undefined as soon as it is not wanted any more. */
   async past(number: FrameNumber, isWanted: () => boolean): Promise<SimulatedRun | undefined> {
-    const scenario = this.#world.scenario();
+    const scenario = this.#simulated.scenario();
     const acts = actsUpTo(scenario, number);
     const past = await SimulatedRun.build(
       { ...scenario, acts },
@@ -272,14 +272,14 @@ export class LiveRun implements Run {
       this.frames().upTo(number),
       this.#scheduler,
       isWanted,
-      this.#world.engine,
+      this.#simulated.engine,
     );
     return isWanted() ? past : undefined;
   }
 
   dispose(): void {
     this.#handover?.cancel();
-    this.#world.hosts.close();
+    this.#simulated.hosts.close();
     this.#room?.dispose();
   }
 

@@ -48,7 +48,7 @@ export class RegionRun extends LiveRun {
       const frame = this.frames().at(cursor + 1);
       return { type: frame.event.type, node: nodeIn(frame), time: frame.time };
     }
-    const next = this.world().upcoming();
+    const next = this.simulated().upcoming();
     return next === undefined || (next.region ?? this.region) === this.region ? next : { ...next, type: 'elsewhere' };
   }
 

@@ -17,11 +17,11 @@ export class RunDisks {
   }
 
   replay(): Replay {
-    return new Replay(() => this.#run.world(), this.#scheduler);
+    return new Replay(() => this.#run.simulated(), this.#scheduler);
   }
 
   async picture(node: NodeId, frame: FrameNumber, isWanted: () => boolean): Promise<DiskPicture | undefined> {
-    if (this.#run.world().engine.program?.isRemote) return (await this.#run.past(frame, isWanted))?.hosts.pictureOf(node);
+    if (this.#run.simulated().engine.program?.isRemote) return (await this.#run.past(frame, isWanted))?.hosts.pictureOf(node);
     this.#replay ??= this.replay();
     return this.#replay.picture(node, frame, isWanted);
   }
@@ -30,7 +30,9 @@ export class RunDisks {
   async directory(node: NodeId, frame: FrameNumber): Promise<readonly DirectoryFile[] | undefined> {
     const run = this.#run;
     const files =
-      frame === run.head() ? await run.world().hosts.filesOf(node) : (await run.past(frame, () => true))?.hosts.durableFiles().get(node);
+      frame === run.head()
+        ? await run.simulated().hosts.filesOf(node)
+        : (await run.past(frame, () => true))?.hosts.durableFiles().get(node);
     return files && directoryOf(files);
   }
 }

@@ -58,29 +58,29 @@ export class SimulatedRun {
     engine: Engine,
     onHead?: (unfinished: SimulatedRun) => void,
   ): Promise<SimulatedRun> {
-    const world = SimulatedRun.origin(scenario, known[0], engine);
-    world.#scenario = scenario;
+    const run = SimulatedRun.origin(scenario, known[0], engine);
+    run.#scenario = scenario;
     const target = Math.min(Math.max(head, scenario.acts.length === 0 ? 0 : framesOfActs(scenario)), LIMITS.frames);
     let sliceEnd = scheduler.millis() + SLICE;
     let acts = 0;
-    while (world.frames.head() < target && !world.isFull()) {
-      const next = world.frames.head() + 1;
+    while (run.frames.head() < target && !run.isFull()) {
+      const next = run.frames.head() + 1;
       const act = scenario.acts[acts];
       if (act !== undefined && act.after < next) {
-        world.#simulation.act(act.command, act.at);
+        run.#simulation.act(act.command, act.at);
         acts += 1;
       }
-      if (!(engine.program?.isRemote ? await world.#stepRemotely(known[next]) : world.#stepLocally(known[next]))) break;
+      if (!(engine.program?.isRemote ? await run.#stepRemotely(known[next]) : run.#stepLocally(known[next]))) break;
       const isShown = onHead !== undefined && next === head && head < target;
-      if (isShown) onHead(world);
+      if (isShown) onHead(run);
       else if (scheduler.millis() < sliceEnd) continue;
       await scheduler.pause();
-      if (!onProgress(world.frames.head(), target)) break;
+      if (!onProgress(run.frames.head(), target)) break;
       sliceEnd = scheduler.millis() + SLICE;
     }
-    // A quiet world never reaches the frames that later acts follow. All done: the very object, so that `===` says "unchanged".
-    world.#scenario = acts === scenario.acts.length ? scenario : { ...scenario, acts: scenario.acts.slice(0, acts) };
-    return world;
+    // A quiet run never reaches the frames that later acts follow. All done: the very object, so that `===` says "unchanged".
+    run.#scenario = acts === scenario.acts.length ? scenario : { ...scenario, acts: scenario.acts.slice(0, acts) };
+    return run;
   }
 
   configOf(id: NodeId): NodeConfig {
@@ -100,7 +100,7 @@ export class SimulatedRun {
     return this.#simulation.isFull();
   }
 
-  /** Time of the event being asked for, or else of the next one; undefined = the world is quiet. */
+  /** Time of the event being asked for, or else of the next one; undefined = the run is quiet. */
   due(): VirtualTime | undefined {
     return this.#asking?.time ?? this.#simulation.peek()?.time;
   }
@@ -125,7 +125,7 @@ export class SimulatedRun {
     return 'stepped';
   }
 
-  /** The same without a wait, while all machines are local; false when the world is quiet. */
+  /** The same without a wait, while all machines are local; false when the run is quiet. */
   stepLocally(): boolean {
     return this.#stepLocally(undefined);
   }
@@ -159,7 +159,7 @@ export class SimulatedRun {
     return this.step();
   }
 
-  /** One event on local machines, without a wait; false when the world is quiet. `known`: the frame that it is known to give. */
+  /** One event on local machines, without a wait; false when the run is quiet. `known`: the frame that it is known to give. */
   #stepLocally(known: Frame | undefined): boolean {
     const event = this.isAtEndOfRecording() ? undefined : this.#simulation.next();
     if (event === undefined) return false;

@@ -96,16 +96,16 @@ class Lane implements MachineRoom {
   }
 
   async hashOf(scenario: Scenario, last: number): Promise<number> {
-    const world = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
+    const run = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
     const acts = [...scenario.acts];
-    while (world.frames.head() < last) {
-      const act = acts[0] !== undefined && acts[0].after <= world.frames.head() ? acts.shift() : undefined;
-      const result = act === undefined ? await world.step() : await world.act(act.command, act.at ?? 0);
+    while (run.frames.head() < last) {
+      const act = acts[0] !== undefined && acts[0].after <= run.frames.head() ? acts.shift() : undefined;
+      const result = act === undefined ? await run.step() : await run.act(act.command, act.at ?? 0);
       if (result !== 'stepped') break;
-      await handOverAll(world, this);
+      await handOverAll(run, this);
     }
-    const { hash } = world.frames.last();
-    world.hosts.close();
+    const { hash } = run.frames.last();
+    run.hosts.close();
     for (const { node } of this.#nodes.values()) await node.close();
     return hash;
   }

@@ -57,17 +57,17 @@ afterEach(async () => {
 
 /** Plays the scenario with each node in a worker from its start. */
 async function playOnWorkers(scenario: Scenario, last: number): Promise<SimulatedRun> {
-  const world = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
+  const run = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
   const workers = room();
   const acts = [...scenario.acts];
-  while (world.frames.head() < last) {
-    const act = acts[0] !== undefined && acts[0].after <= world.frames.head() ? acts.shift() : undefined;
-    const result = act === undefined ? await world.step() : await world.act(act.command, act.at ?? 0);
+  while (run.frames.head() < last) {
+    const act = acts[0] !== undefined && acts[0].after <= run.frames.head() ? acts.shift() : undefined;
+    const result = act === undefined ? await run.step() : await run.act(act.command, act.at ?? 0);
     if (result !== 'stepped') break;
-    await handOverAll(world, workers);
+    await handOverAll(run, workers);
   }
   expect(workers.storage()).toBe('indexeddb');
-  return world;
+  return run;
 }
 
 /** Frames that are compared. */
@@ -93,16 +93,16 @@ function presetsForEachCommand(): readonly string[] {
 test.each(presetsForEachCommand())('preset %s makes the same frames on workers over IndexedDB as in process', async (id) => {
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
   const local = runScenario(scenario, MOST, WITH_PROGRAMS);
-  const world = await playOnWorkers(scenario, MOST);
-  expect(world.frames.head()).toBe(local.last.number);
-  expect(world.frames.last().hash).toBe(local.last.hash);
-  world.hosts.close();
+  const run = await playOnWorkers(scenario, MOST);
+  expect(run.frames.head()).toBe(local.last.number);
+  expect(run.frames.last().hash).toBe(local.last.hash);
+  run.hosts.close();
 });
 
 test('a cluster brought up from journals goes on exactly like one that was played', async () => {
   const scenario = presetScenario('follower-far-behind', undefined) as Scenario;
   const start = Math.floor(runScenario(scenario).last.number / 2);
-  const world = await SimulatedRun.build(
+  const run = await SimulatedRun.build(
     { ...scenario, acts: scenario.acts.filter((act) => act.after < start) },
     start,
     [],
@@ -110,11 +110,11 @@ test('a cluster brought up from journals goes on exactly like one that was playe
     () => true,
     await loadEngine(scenario.cluster, fetchProgram),
   );
-  await handOverAll(world, room());
-  for (let i = 0; i < 200; i += 1) await world.step();
-  const local = runScenario(world.scenario(), start + 200);
-  expect(world.frames.last().hash).toBe(local.last.hash);
-  world.hosts.close();
+  await handOverAll(run, room());
+  for (let i = 0; i < 200; i += 1) await run.step();
+  const local = runScenario(run.scenario(), start + 200);
+  expect(run.frames.last().hash).toBe(local.last.hash);
+  run.hosts.close();
 });
 
 test('every machine has one worker and one database of its own', async () => {
