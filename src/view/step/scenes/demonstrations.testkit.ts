@@ -1,0 +1,138 @@
+/** Ordinary demonstrations, as the runs whose commands get scenes. Some are shared links, and the others are given command by command. */
+import { decodeLink, framesOfActs, presetScenario, replayInSteps } from '#scenario';
+import { LocalRun, leaderOf } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { isolateCommand } from '../../network/index.ts';
+import { SettlingRun } from '../outcome/outcome.testkit.ts';
+import { outcomeSearch } from '../outcome/search.ts';
+import { narratedRun } from '../stories.testkit.ts';
+
+export const LINKS = {
+  'read-at-cut-off-follower':
+    '#v1/dc7BasMwEATQf5nzHmTVdozOoV9QyEHoYBw1CKeWIq1CjNG_B7mHlkCOuwPzZsMChZgXEBJUQ5igNrCb5nQaHX_6eHRphuKYLeHbxcRf7sf6zAlKN50gKQXJVpDsBclBmEIYobTuB9rAa7AVsLdsE4Ow-LPdHR926DcPuWazXaHwAOE-XnP9H1CKIS3b_q8rjJEdO18nX6LPoQ7RnSHdkKQPao0p-_FW7170i_2vl2JMeQI?step=353',
+  'one-link-cut':
+    '#v1/Jc1BCsIwEAXQu_z1LNJUQWYtnkBwEbKoJcVQ2sjMRJCQuwv1Au817GBI3UFQ8ECYwQ2fYkkUPBIsz6s-pmy3ItesK9ikJsKSRe2et1SqKTgMZ0feO_InFzthAocwXqjBvu8ExlwNhEXKdjRWDv1Z7PUXe4z9Bw?step=152',
+  'write-on-each-side':
+    '#v1/jc7NCsIwEATgd5nzHtL0h5qz-ASCh5BDqVFCtanJRiyl7y4pgifB6y7zzSwYoRDSCEKEKgg91AJ2_RBPneODD3sXBygOyRIuLkQ-urv1iSOULmpBUgqSlSDZCJKtMCuhg9K6aWkBz5OFwtQFdux8rrkGn6Yc1gVJQ7qkimpjVkO62MlvJthHspFBGP3Zbtv8tI37mCn_BjtD4QXCs7ulfC-xZksK8dsq_7TabJn1DQ?step=482',
+  'doomed-write-then-crash':
+    '#v1/RY5BCsIwFETvMuu_SKOVmrV4AsFFyCLUqKHa1ORHlJK7S6vY7Qzz5o3ooRBzD0KCqggt1Aj2bZeO1vM-xJ1PHRTH7AhnHxMf_N2FzAlKV7UgKQXJtSC5ESQbYQrBQmm9aWgEvwcHhcFG9uzDdHOJIQ_TWFeGtKQVrak2phjS1VYum-ge2SUGoQ8nN7uFYZb7MfPUde4NhRcIT3vLU96gfFn1wmqjTdc_qS7GlA8?step=457',
+  'refused-read':
+    '#v1/pY-9qgIxFITfZepTZOP-aGrxCQSLkGLxRgmrm5icXO6y7LtfooUiWNnOMN_HzBihEPMIQoKqCEeoGeyOQzr0jnc-bl0aoDhmSzi5mHjvrtZnTlC6agRJKUjWgmQrSK6FWQg9lNbtmmbwFGwR2Fu2iUEY_Y-9e3y4ix59yKUb7ASFPxB--0sueYdlMaRl3X5mNW-ss31lPfaye-5DH9mx8-XyOfocyhHdGNIVSVpRbUzZVN3mC6dZ_gE?step=728',
+  'lost-write-behind-partition':
+    '#v1/jU9LCsMgFLzLW79A1RiNVwlZSCptqI020dIQvHsVWrIqzW6YGeazwQQKBm3vlbFmCKObAGEBRQjCAGpLCBpU1zUCNwirN9k-m0c0S8jGyZ0zwRCcz96v7mPRbmbN-JXRU9tYeAEpIZOSUdFjV_M90es5jJ_yy-yiX0onwzr7CFLkfZ-QM05OhWHk9xZ-cIssW4SgrRB_Eo--a0uibGoqeVndyD3yarSttLWQ8o83?step=461',
+  'split-vote':
+    '#v1/fcoxDsMgEAXRu_x6U8DGssVVEAXCyI6EwTJuIrR3z6ZKl3JGb6DCIcVyPHLJ6X61CkKHM4aQ4IYQIpz300ID9_vMX37FviurbdVkIeaF7RzI8w-tVzvVHLn3uOl4GlFg_gArIcgH?step=201',
+  'follower-catches-up':
+    '#v1/pdDNCoMwDAfwd8k5A7P6kfZVxENxhY05dbaOifTdlwrbvHtL8g8_SFbowUBru8fJda4Nt6EHBA-GCKEFs0YEC6auC8YVwjK6tD5Zf5W1frhIS7HBmv7p5J6z8-GXK4RhFOmbj3PK7m6R-i3Vy3ZzmlcQN4mPUywUqkpXXIpYHgf1BnKh8wTmx0HKNlFnZ83paFJ70wc7hd2DkRWdFTdN_AA?title=A%20follower%20catches%20up&step=310',
+  'third-node-down':
+    '#v1/pY_LCoMwEEX_5a6n4PiKza-Ii2ADLbVqTZSK5N87WbRIwVV3M3Mu9zAbemi0pnucbGdbfxt6EBw0M6GF3gLBQNd1UdEGv442xifjrhLrh4usHBqq-YimP3Syz9k6_-UZYRjF8-HjHNndrjK_ZFpMN8e7QohNWXIkygMVWZKoQlLn_32V-KgsWXEsVPm-0Xkz-d2HxKrKUzE34Q0?step=58',
+  'added-node':
+    '#v1/jZCxboMwEIbf5eZDisHY4C3KlKVTN8Rg2U5BJTYFUzVCfvfaRE3oUKnb6b9P9nf_ChYEKDlcMzMY5XtnAWEGQQiCArEGBAmiaWiNK_jbaCI-mY_FzD6C1ukYFAhujOzPflzS7t3c4vwVp085LCnnEAIWpChy3uKvF6XW2VWqrrcGAlKaV7yOSH54IsrZS6Y6ad_M_uN7EoWbB3mK5GmLj1q_JPDOnzUIFloEP0k799ute_r1ER8X75I3AXGRw2wClozwTYkQtnOa5Nw9bQLWtKzoYcP4332xf_ZVpb5IyVhZVW0bvgE?title=Six%20nodes&step=399',
+  'every-copy-dropped':
+    '#v1/hYyxDoJAEAX_5dXbHGDErY2_YEEoLrAxBOTO2zsiIffvBi0saWcms2EGo5uSRgkgKLgkdOANcehGvdsh3ly4DjqCY0iSCRbcNKeaNsTVCxhBXkk0gjC7XsAFwfnv4ud92t0oKxhvEBY7pZ2fkTOVxtSXqqXG_Id9cB6Ep6jah4Arkw-C4igoj4Iqt23-AA?step=182',
+  'outdated-candidate':
+    '#v1/dY_LDoIwEEX_5a5nM6Apdm38BReERVMbJSDUPoyE9N9NNSgu3M49c8_MjAESuo8-GAeChywJGnJGaHXnj6oNh9HtW99BBhdNIijIut5WNCNM1uR1p_wFhGE8GUhOVDJXu01D9VZ8KWdu0fjw4QrCaF-id25jzjozQeIBwl31Mc8FUiKxNIryn7dIxLxgvPb6oFxY3feba3W1qj0P6weYuchFTXoC?step=191',
+  'manual-tour':
+    '#v1/XY7LCsIwEEX_ZdbpIq2i5FdKFyEdtJiXeRRLyb87QSXS3XDv4czdwYIAJbXpUKNKi7PAIILgnIECsRcGEsQ4nq9sh7R5JNxIm6UmjmCRQsYysZG3PuAzY0wEWDdTMBDpyfXrfa7dAze6X3StUueaX6BUU99MM-plxUCMwRjljbITr8zwxwTnO6k1HFaoIOO9bTi0aTHoctvYH62fz1_xVN4?step=95',
+};
+
+/** Plays a link past its last command, until the run has settled. */
+function linkedRun(fragment) {
+  const { scenario, step = 0 } = decodeLink(fragment, presetScenario).value;
+  const world = new LocalRun(scenario.cluster, scenario.seed, WITH_PROGRAMS);
+  Array.from(replayInSteps(world, scenario, Math.max(step, framesOfActs(scenario))));
+  const run = narratedRun(scenario.cluster, world.frames);
+  const { isReached } = outcomeSearch(run, framesOfActs(scenario));
+  while (!isReached(world.head) && world.step() !== undefined);
+  return { ...run, ownCommands: { after: 0, acts: () => scenario.acts, head: () => world.head.number } };
+}
+
+/** Returns the run with scenes for all its commands. */
+export function withScenes(settling) {
+  const { acts } = settling.played().scenario;
+  return { ...settling.run, ownCommands: { after: 0, acts: () => acts, head: () => settling.world.head.number } };
+}
+
+/** A move takes the latest frame, and returns the commands to give. The run settles after each move. */
+export function demonstrate(options, ...moves) {
+  const settling = new SettlingRun({ firstTimeouts: [290, 280, 150, 270, 260].slice(0, options.voters), ...options }, 11);
+  settling.settle();
+  for (const move of moves) {
+    for (const part of [move].flat()) {
+      if (typeof part === 'number') settling.wait(part);
+      else settling.give(...[part(settling.world.head)].flat());
+    }
+    settling.settle();
+  }
+  return withScenes(settling);
+}
+
+const leader = (frame) => leaderOf(frame).id;
+const request = (op, node) => (frame) => ({ type: 'request', node: node ?? leader(frame), op });
+const onNodes =
+  (type) =>
+  (...nodes) =>
+  () =>
+    nodes.map((node) => ({ type, node }));
+const changeMembers =
+  (transition, ...changes) =>
+  (frame) => ({
+    type: 'conf-change',
+    node: leader(frame),
+    changes: changes.map(([type, nodeId]) => ({ type, nodeId })),
+    transition,
+    v1: false,
+  });
+
+export const write = (value, node) => request({ type: 'put', key: 'x', value: `${value}` }, node);
+export const read = (node) => request({ type: 'get', key: 'x' }, node);
+export const [crash, restart, pause, resume, campaign] = ['crash', 'restart', 'pause', 'resume', 'campaign'].map(onNodes);
+export const partition =
+  (...groups) =>
+  () => ({ type: 'partition', groups });
+export const heal = () => ({ type: 'heal-all' });
+/** Drops the messages of a type that are on their way to these nodes. */
+export const drop =
+  (type, ...receivers) =>
+  ({ flights }) =>
+    flights
+      .filter(({ status, message }) => status === 'flying' && message.type === type && receivers.includes(message.to))
+      .map(({ id }) => ({ type: 'drop', message: id }));
+
+const crashLeader = (frame) => ({ type: 'crash', node: leader(frame) });
+const isolateLeader = (frame) => isolateCommand(frame, leader(frame));
+const ALL = [1, 2, 3, 4, 5];
+const PAPER = { algorithm: 'paper' };
+/** Shorter than any election timeout, but long enough for a request to be answered. */
+const MOMENT = 30_000;
+
+/** Node 3 is the first leader. */
+const SCRIPTS = {
+  'power-failure': [{}, write(7), crash(...ALL), restart(...ALL)],
+  'power-failure-paper': [PAPER, write(7), crash(...ALL), restart(...ALL), write(8)],
+  'read-after-crash': [{}, crashLeader, read(), write(7), read(1)],
+  'two-followers-crash': [{}, crash(1), write(7), crash(2), write(8), restart(1, 2)],
+  'one-copy-dropped': [{}, [write(7), drop('MsgApp', 1)]],
+  'read-then-partition': [{}, write(7), [read(), MOMENT, isolateLeader], read(3), heal],
+  'leader-in-majority': [{}, partition([1, 2, 3], [4, 5]), write(7), write(8, 4), heal],
+  'no-side-has-a-majority': [{}, partition([1, 2], [3, 4], [5]), write(7), heal],
+  'crash-before-copies': [{}, [write(7), drop('MsgApp', 1, 2, 4, 5), crashLeader], restart(3)],
+  'crash-after-copies': [{}, [write(7), 5_000, crashLeader]],
+  'paused-leader': [{}, pause(3), write(7), resume(3)],
+  'forced-election': [{}, write(7), campaign(1)],
+  'check-quorum': [{ preVote: true, checkQuorum: true }, isolateLeader, write(7, 3), heal],
+  'snapshot-catch-up': [{ snapshotEvery: 3, catchUpEntries: 1 }, crash(1), ...[1, 2, 3, 4, 5].map((value) => write(value)), restart(1)],
+  'steady-writes': [{}, () => ({ type: 'write-every', micros: 50_000 }), crash(1), crashLeader],
+  'joint-consensus': [
+    {},
+    changeMembers('ConfChangeTransitionJointExplicit', ['ConfChangeRemoveNode', 1], ['ConfChangeRemoveNode', 2]),
+    [crash(4, 5), write(7)],
+    restart(4),
+  ],
+  'partition-paper': [PAPER, isolateLeader, write(7, 3), read(1), heal],
+};
+
+export const DEMONSTRATIONS = Object.fromEntries([
+  ...Object.entries(LINKS).map(([name, fragment]) => [name, () => linkedRun(fragment)]),
+  ...Object.entries(SCRIPTS).map(([name, script]) => [name, () => demonstrate(...script)]),
+]);
