@@ -62,6 +62,8 @@ export interface History {
   readonly highestIndex: Index;
   /** The length of the longest `key=value` that any log has had; 0 before the first write. */
   readonly longestWrite: number;
+  /** The index of the first write that any log has had; 0 before that write. */
+  readonly firstWrite: Index;
   /** Some node has had an entry that was only in its memory. */
   readonly hasHadUnsavedEntry: boolean;
   /** The number of times that clients have sent a request again. */
@@ -81,7 +83,7 @@ export class RunHistory {
   readonly #values = new Versions<Index, Values>();
   readonly #flags = new Versions<`${'retried' | 'duplicate' | 'stale'} ${number}`, true>();
   readonly #denials = new Versions<string, NodeId>();
-  readonly #counts = new Versions<'highestIndex' | 'longestWrite' | 'retries', number>();
+  readonly #counts = new Versions<'highestIndex' | 'longestWrite' | 'firstWrite' | 'retries', number>();
   readonly #truncations: Truncation[] = [];
   readonly #gaps = new LeaderGaps();
   #hasRetries = false;
@@ -113,6 +115,7 @@ export class RunHistory {
       gapBefore: (term) => this.#gaps.before(term),
       highestIndex: this.#counts.get('highestIndex', number) ?? 0,
       longestWrite: this.#counts.get('longestWrite', number) ?? 0,
+      firstWrite: this.#counts.get('firstWrite', number) ?? 0,
       hasHadUnsavedEntry: this.#firstUnsaved <= number,
       retries: this.#counts.get('retries', number) ?? 0,
       truncationsAfter: (since) => this.#truncations.filter(({ frame }) => since < frame.number && frame.number <= number),
@@ -161,7 +164,9 @@ export class RunHistory {
     for (let index = first; index <= lastIndexOf(log); index += 1) {
       const entry = entryAt(log, index);
       const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
-      if (op !== undefined && 'value' in op) raise('longestWrite', op.key.length + 1 + op.value.length);
+      if (op === undefined || !('value' in op)) continue;
+      raise('longestWrite', op.key.length + 1 + op.value.length);
+      if (this.#counts.get('firstWrite', number) === undefined) this.#counts.set('firstWrite', number, index);
     }
     raise('highestIndex', lastIndexOf(log));
   }

@@ -6,10 +6,10 @@ import {
   hasFoot,
   heightOfWholeLogs,
   isFolded,
-  logGeometry,
   scrollTarget,
   widthOfWholeLogs,
 } from './geometry.ts';
+import { logGeometry } from './giving-way.ts';
 
 const content = (columns, rows, more = {}) => ({
   columns,

@@ -22,7 +22,7 @@ export interface LogContent {
   /** The fewest columns that a snapshot's block covers. Absent: no node has a snapshot. */
   readonly snapshotColumns?: number | undefined;
   /** The columns of tags that the run needs, with the width of their texts at 12 pixels. */
-  readonly tags: Partial<Record<TagColumn, number>>;
+  readonly tags: { readonly [Column in TagColumn]?: number | undefined };
   /** The columns of tags that give way to a log that would scroll. */
   readonly spareTags?: readonly TagColumn[];
   /** `reserved`: the commit index has a column of its own. `spare`: columns for commit, next and match may replace empty slots. */
@@ -39,6 +39,12 @@ export interface LogContent {
   readonly prefersWhole?: boolean;
   /** The view is about the logs: commands and columns of tags give way before an entry leaves the box. */
   readonly showsEveryEntry?: boolean;
+  /** The column of the user's first write, if the columns of tags give way to the writes. */
+  readonly firstWrite?: number | undefined;
+  /** The widths that the progress column may fall back to for the sake of the writes. `undefined` means that it may leave. */
+  readonly lesserProgress?: readonly (number | undefined)[];
+  /** The column of members has no tag at this step, and may leave for the sake of the writes. */
+  readonly hasBlankMembers?: boolean;
   /** The step is about the progress states, so the values give way to them. */
   readonly prefersProgress?: boolean;
   /** The progress states may leave the entries as little room as the values may. */
@@ -121,7 +127,7 @@ export interface LogGeometry extends RowSizes, FixedColumns, EntryColumns {
   readonly labelEvery: number;
 }
 
-interface Size {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
@@ -146,7 +152,7 @@ const DIGIT = letterWidth('index', 12);
 const LETTER = letterWidth('command', 12);
 /** The room after the last column, for the sign of nextIndex. */
 const END_GAP = 10;
-const SCROLLBAR = 10;
+export const SCROLLBAR = 10;
 /** The width of a snapshot's block with room for its text. */
 const SNAPSHOT = 76;
 /** The width that each column at the end of a row must leave to the entries. */
@@ -178,70 +184,10 @@ const PADDED = { from: 420, padding: 12 };
 /** The width of "term " and of a digit, in ems. */
 const TERM_EMS = { word: 2.5, digit: 0.62 };
 /** Given logs of this length, such as Figure 7's, are compared by their terms. */
-const LONG_GIVEN_LOG = 8;
+export const LONG_GIVEN_LOG = 8;
 
 const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
-
-export function logGeometry(place: LogPlace, box: Size, content: LogContent): LogGeometry {
-  const usual = fitGrid(place, box, content);
-  if (!content.prefersProgress || usual.tags.state !== undefined) return usual;
-  const { values, ...tags } = content.tags;
-  // The states stay if the entries still fit beside them, with the command of the most important one.
-  const reduced = { ...content, tags, prefersWhole: true, isStateRequired: true };
-  const tight = measure(place, box, reduced);
-  const isLegible = tight.width <= box.width && showsNamed(tight, { ...content, named: content.named?.slice(0, 1) ?? [] });
-  const withoutValues = [fitGrid(place, box, { ...content, tags }), ...(isLegible ? [tight] : [])];
-  return withoutValues.find((each) => each.tags.state !== undefined) ?? usual;
-}
-
-function fitGrid(place: LogPlace, box: Size, content: LogContent): LogGeometry {
-  const whole = measure(place, box, content);
-  const isLegible = (geometry: LogGeometry): boolean => showsNamed(geometry, content);
-  if (whole.width <= box.width) return isLegible(whole) ? whole : (fittingReductions(place, box, content).find(isLegible) ?? whole);
-  const spare = content.spareTags?.find((column) => content.tags[column] !== undefined);
-  if (spare !== undefined) {
-    // The room of the values goes to the commands, even if bare terms would now fit without scrolling.
-    const prefersWhole = content.prefersWhole === true && spare !== 'values';
-    return fitGrid(place, box, { ...content, prefersWhole, tags: { ...content.tags, [spare]: undefined } });
-  }
-  const reduced = content.showsEveryEntry ? fittingReductions(place, box, content) : [];
-  const fitting = reduced.find(isLegible) ?? reduced[0];
-  if (fitting !== undefined) return fitting;
-  // In a grid that scrolls, the snapshots get room of their own, so that they stay in sight.
-  const pinned = content.snapshotColumns === undefined ? content : { ...content, snapshotColumns: 0 };
-  // The scrollbar takes its room from that of the tallies if they have enough, so that the rows stay in place.
-  const scrolling = measure(place, box, pinned);
-  return scrolling.tallyHeight >= 3 * TALLY_LINE ? scrolling : measure(place, { ...box, height: box.height - SCROLLBAR }, pinned);
-}
-
-/** The most entries of one step for which the columns of tags give way. */
-const MOST_NAMED = 3;
-
-/** Logs that are compared by their terms have no commands to show. */
-function showsNamed(geometry: LogGeometry, content: LogContent): boolean {
-  const { named = [] } = content;
-  return hasOnlyTerms(content) || (geometry.showsCommands && !named.slice(0, MOST_NAMED).some((column) => isFolded(geometry, column)));
-}
-
-function hasOnlyTerms({ commandLetters, isGiven = false, columns }: LogContent): boolean {
-  return commandLetters === 0 || (isGiven && columns >= LONG_GIVEN_LOG);
-}
-
-/** Returns the grids that fit when columns of tags are left out, the progress first and the values last. */
-function fittingReductions(place: LogPlace, box: Size, content: LogContent): readonly LogGeometry[] {
-  return reductionsOf(content)
-    .map((each) => measure(place, box, each))
-    .filter(({ width }) => width <= box.width);
-}
-
-/** Returns the content with less and less beside the entries' terms. */
-function reductionsOf(content: LogContent): readonly LogContent[] {
-  const { state, ...withoutState } = content.tags;
-  const { members, ...onlyValues } = withoutState;
-  const folded = [withoutState, onlyValues, {}].map((tags) => ({ ...content, tags, numbers: undefined, prefersWhole: true }));
-  return [{ ...content, tags: withoutState }, ...folded];
-}
 
 /** Returns about the width in which logs show all their terms. It changes only at every sixth column, so that the layout seldom moves. */
 export function widthOfWholeLogs(columns: number): number {
@@ -254,7 +200,8 @@ export function heightOfWholeLogs(rows: number): number {
   return INDEX_ROW + Math.max(rows * READABLE_ROW, STATUS_LINE + rows * MIN_ROW) + TALLY_LINE + 2;
 }
 
-function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
+/** Returns the sizes of a grid with exactly this content. `logGeometry` decides what the content keeps where room is short. */
+export function measure(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const rows = withLimitedCells(content.rowSizes ?? sharedRowSizes(place, box, content), content);
   const fixed = fixedColumns(box.width, rows, content);
   const free = box.width - fixed.names - fixed.snapshots - fixed.stats - END_GAP;

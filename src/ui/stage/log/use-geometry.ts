@@ -2,12 +2,13 @@
 
 import { useContext } from 'react';
 import { isFigureView } from '#scenario';
-import { type ClusterSetup, lastIdOf, lastIndexOf, type NodeView } from '#sim';
+import { type ClusterSetup, lastIdOf, type NodeView } from '#sim';
 import { lettersOf, letterWidth } from '#view/drawing';
 import {
   columnOf,
   conflictingIndexes,
   type LogAxis,
+  type LogContent,
   type LogGeometry,
   type LogPlace,
   logGeometry,
@@ -50,6 +51,8 @@ export interface GridRoom {
   readonly hasHeads?: boolean;
 }
 
+type GivingWay = Pick<LogContent, 'firstWrite' | 'lesserProgress' | 'hasBlankMembers'>;
+
 /** `steps`: those of `useComparedSteps`, which decide the columns. `named`: the columns that they are about. */
 export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, room: GridRoom, named: readonly number[]): LogGeometry {
   const { place, size: box, plan, hasHeads = false } = room;
@@ -75,11 +78,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const awaitsValues = longestWrite > 0 && !(isCompared && slide !== undefined);
   const hasWrites = awaitsValues || tags.some(({ column }) => column === 'values');
   const hasValues = !isBesideStore && !isSlideInset && !hidden.includes('values') && (story?.hasValues ?? (expectsValues || hasWrites));
-  const valueLetters = Math.min(VALUE.letters, setup.etcd ? commandLetters : longestWrite);
-  // From three keys on, the tag needs room for a line such as "+2 more".
-  const hasNarrowValues =
-    (box.width < NARROW || story !== undefined) && steps.every((each) => each.frame.nodes.every(({ pairs }) => pairs.size <= 2));
-  const valuesWidth = Math.max(hasNarrowValues ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, valueLetters * VALUE.letterWidth);
+  const valuesWidth = widthOfValues(steps, setup.etcd ? commandLetters : longestWrite, box.width < NARROW || story !== undefined);
   // Scenes belong to the first run alone.
   const scenes = useScenes().scenes.filter(() => !isCompared);
   const isAboutMembers = scenes.some((scene) => pointsAt(scene, 'members')) || steps.some(showsMembers);
@@ -89,11 +88,13 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const hasStates = steps.every((each) => each.setup.algorithm === undefined);
   const isWide = box.width >= PROGRESS_FROM[isLaboratory || isDetailed ? 'laboratory' : 'other'];
   const hasNumbers = isWide && (isDetailed || setup.logs === undefined);
-  const progressWidth = hasNumbers ? TAG_WIDTH.progress : hasStates ? stateWidth(step, box) : TAG_WIDTH.match;
+  const narrowProgress = hasStates ? stateWidth(step, box) : TAG_WIDTH.match;
   const hasProgress =
     slide === undefined &&
     (story === undefined || wantsNumbers) &&
     !showsViolation &&
+    // The diagram shows every message, so its small stage needs the room for the entries.
+    !(view === 'space-time' && place === 'side') &&
     !hidden.includes('progress') &&
     (hasStates || isLaboratory || (isDetailed && place === 'main'));
   return logGeometry(place, box, {
@@ -105,7 +106,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     tags: {
       ...(hasValues && { values: valuesWidth }),
       ...(hasMembers && { members: box.width >= LARGE_MEMBERS_FROM ? TAG_WIDTH.largeMembers : TAG_WIDTH.members }),
-      ...(hasProgress && { state: progressWidth }),
+      ...(hasProgress && { state: hasNumbers ? TAG_WIDTH.progress : narrowProgress }),
     },
     spareTags: spareTags(step, tags, scenes, isLaboratory && box.width < CRAMPED),
     numbers: slide === undefined && isDetailed && place === 'main' ? 'reserved' : wantsNumbers ? 'spare' : undefined,
@@ -116,14 +117,21 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
     namesLeaders: hidden.includes('ring') && !hidden.includes('roles') && !hasHeads && place === 'main',
     prefersWhole: (slide !== undefined && !isBesideStore) || hasHeads || (isCompared && box.width < NARROW),
     showsEveryEntry: view === 'logs' && slide === undefined,
-    prefersProgress: !isCompared && isAboutProgress(step, isLaboratory),
+    prefersProgress: !isCompared && isAboutProgress(step),
     isSlide: slide !== undefined,
     hasLargeTerms: showsOnlyEntries(hidden),
     isGiven: setup.given !== undefined,
     named,
     finalColumns: story?.columns,
     ...foldingOrder(steps, axis),
+    ...(isLaboratory && slide === undefined && story === undefined && givingWay(step, axis, scenes, narrowProgress)),
   });
+}
+
+function widthOfValues(steps: readonly Step[], letters: number, isShortOfRoom: boolean): number {
+  // From three keys on, the tag needs room for a line such as "+2 more".
+  const isNarrow = isShortOfRoom && steps.every((each) => each.frame.nodes.every(({ pairs }) => pairs.size <= 2));
+  return Math.max(isNarrow ? TAG_WIDTH.narrowValues : TAG_WIDTH.values, Math.min(VALUE.letters, letters) * VALUE.letterWidth);
 }
 
 /** Returns the columns of tags that give way to a log that scrolls. The values stay for an author's scenes, and once a client has read. */
@@ -147,14 +155,21 @@ function foldingOrder(steps: readonly Step[], axis: LogAxis): Record<'conflicts'
   return { conflicts: conflicts.map((index) => columnOf(axis, index)), noOps: noOps.map((index) => columnOf(axis, index)) };
 }
 
-/** Outside scenes, the progress outranks the values while a leader waits for copies, unless a value is marked or a read waits. */
-function isAboutProgress({ scene, marks, frame }: Step, isLaboratory: boolean): boolean {
-  if (scene !== undefined) return pointsAt(scene, 'progress') && !pointsAt(scene, 'values');
-  const tags = marksOf(marks, 'tag');
-  const marksValue = tags.some(({ column, tone }) => column === 'values' && tone !== undefined);
-  const isReplicating = frame.nodes.some(({ state, commit, log }) => state === 'StateLeader' && commit < lastIndexOf(log));
-  const isReading = frame.calls.some(({ op, result }) => op.type === 'get' && result === undefined);
-  return isLaboratory && isReplicating && !marksValue && !isReading && tags.some(({ column }) => column === 'state');
+function isAboutProgress({ scene }: Step): boolean {
+  return pointsAt(scene, 'progress') && !pointsAt(scene, 'values');
+}
+
+/** Says which columns of tags give way to the writes of the laboratory. With regions, the log changes with the step, so none does. */
+function givingWay(step: Step, axis: LogAxis, scenes: readonly Scene[], narrowProgress: number): GivingWay {
+  const { history, setup, marks, isDetailed } = step;
+  if (history.firstWrite === 0 || setup.regions.length > 0) return {};
+  const keepsProgress = isDetailed || scenes.some((scene) => pointsAt(scene, 'progress'));
+  const hasMemberTags = marksOf(marks, 'tag').some(({ column }) => column === 'members');
+  return {
+    firstWrite: Math.max(0, columnOf(axis, history.firstWrite)),
+    lesserProgress: keepsProgress ? [] : [narrowProgress, undefined],
+    hasBlankMembers: !hasMemberTags && !scenes.some((scene) => pointsAt(scene, 'members')),
+  };
 }
 
 /** Only the reason for a pause needs more width than the name of a state. */

@@ -44,7 +44,7 @@ export function progressMarks(context: MarkContext): readonly Mark[] {
     };
     const change = edges.find(({ to, peers }) => to === peer.state && peers.includes(id));
     if (!hasStates) return [rail];
-    const state = stateTag(peer, change, windowOf(peer, context));
+    const state = stateTag(peer, change, windowOf(peer, context), pointsAt(context.scene, 'progress'));
     if (heldBack.includes(id)) return [rail, { ...state, tone: 'subject', whileRunning: state }];
     return hint?.node === id ? [rail, state, hint] : [rail, state];
   });
@@ -92,7 +92,13 @@ function windowOf({ state, paused, inflight }: ProgressView, { scene, setup }: M
   return state === 'StateReplicate' && isShown ? { used: inflight, size } : undefined;
 }
 
-function stateTag(peer: ProgressView, change: ProgressEdge | undefined, window: MarkOf<'tag'>['window']): MarkOf<'tag'> {
+/** `isSubject`: a scene points at the progress. Elsewhere, the headline of an acknowledgement is about an entry, so its tag is not amber. */
+function stateTag(
+  peer: ProgressView,
+  change: ProgressEdge | undefined,
+  window: MarkOf<'tag'>['window'],
+  isSubject: boolean,
+): MarkOf<'tag'> {
   const { id, state, paused } = peer;
   const nameOf = ({ views }: Catalogue): string => views.logs.states[state];
   const pause = ({ marks }: Catalogue): readonly string[] => (paused ? [marks.paused[state]] : []);
@@ -107,8 +113,8 @@ function stateTag(peer: ProgressView, change: ProgressEdge | undefined, window: 
     const transition = (text: Catalogue): string => `${text.views.logs.states[change.from]} → ${nameOf(text)}`;
     return tag(id, 'state', (text) => [transition(text), text.stage.progress.reason[change.reason], ...pause(text)], {
       ...common,
-      tone: 'subject',
-      whileRunning: stateTag(peer, undefined, window),
+      ...((isSubject || change.reason !== 'ack') && { tone: 'subject' }),
+      whileRunning: stateTag(peer, undefined, window, isSubject),
       brief: (text) => [`→ ${nameOf(text)}`, nameOf(text)],
     });
   }
