@@ -12,6 +12,7 @@ import { useFollowSelection, useFollowTabs } from '../../panels/follow-tabs.ts';
 import { useOutlinedPanel } from '../../panels/outlined-panel.ts';
 import { Events, Side } from '../../panels/side.tsx';
 import { StageBar } from '../../playback/commands/stage-bar.tsx';
+import { useIsListOverStage } from '../../playback/narration/scenes/list-over-stage.ts';
 import { Throttled, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useIsLargeCluster } from '../../stage/ring/with-ring.tsx';
 import { Stage } from '../../stage/stage.tsx';
@@ -186,6 +187,7 @@ function useParts(hasPanels: boolean, hasAside: boolean, isCompared: boolean): P
   const hasLongTool = useSidePanel(isLongTool);
   // The other tools refer to the picture, or change it.
   const hasRules = useSidePanel(({ tool }) => tool === 'rules');
+  const hasSceneList = useIsListOverStage();
   const hasSelection = useSessionState(({ selection }) => selection !== null);
   const hasOverview = useSidePanel(({ pane, tool }) => pane === 'inspector' && tool === null) && isOpened && !hasSelection;
   const hidesLogs = useHidesLogs();
@@ -208,7 +210,7 @@ function useParts(hasPanels: boolean, hasAside: boolean, isCompared: boolean): P
     hasSheet: hasPanels && isOpened && isNarrow && (isPhone || isLong || isCompared || view !== 'cluster'),
     hasSideColumn: hasPanels && isOpened && (hasWideAside || (isCompared && !isNarrow)),
     isLong,
-    coversStage: hasLongTool && hasRules,
+    coversStage: hasLongTool && (hasRules || hasSceneList),
     hasEventsColumn: hasRoom && isWide && layout !== 'learn',
     hasDiagram: hasRoom && layout === 'debug' && view !== 'space-time',
   };

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { OutcomeLine } from '#view/step';
 import { useSession, useText } from '../../../session-context.tsx';
+import { useRevealStage } from '../scenes/list-over-stage.ts';
 import { Sentence } from '../sentence.tsx';
 import styles from './outcome.module.css';
 
@@ -20,15 +21,13 @@ export function OutcomeLines({ lines }: { readonly lines: readonly OutcomeLine[]
 function Line({ line: { label, text, step } }: { readonly line: OutcomeLine }): ReactNode {
   const session = useSession();
   const { summary } = useText();
+  const revealStage = useRevealStage();
+  const goToStep = (): void => {
+    revealStage();
+    session.seek(step);
+  };
   return (
-    <button
-      type="button"
-      className={styles.line}
-      data-low=""
-      data-moves-run=""
-      title={summary.goToStep(step)}
-      onClick={() => session.seek(step)}
-    >
+    <button type="button" className={styles.line} data-low="" data-moves-run="" title={summary.goToStep(step)} onClick={goToStep}>
       <b>{label}</b>{' '}
       <span>
         <Sentence>{text}</Sentence>

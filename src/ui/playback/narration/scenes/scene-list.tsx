@@ -7,6 +7,7 @@ import { useScenario } from '../../../files/use-scenario.ts';
 import { useFrame, useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { authoredScenesOf, ownScenesOf, reachedStep, useScenePlace } from '../../../state/own-scenes.ts';
 import { narratedRun } from '../../../state/step.ts';
+import { useRevealStage } from './list-over-stage.ts';
 import styles from './scene-list.module.css';
 
 /** A run can have thousands of scenes, so they are listed in pages of this size. */
@@ -101,6 +102,11 @@ interface RowProps {
 
 function Row({ first, last = first, current, content, onChoose, children }: RowProps): ReactNode {
   const item = useRef<HTMLLIElement>(null);
+  const revealStage = useRevealStage();
+  const choose = (): void => {
+    revealStage();
+    void onChoose();
+  };
   const isCurrent = first <= current && current <= last;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the row grows with its content.
   useEffect(() => {
@@ -108,7 +114,7 @@ function Row({ first, last = first, current, content, onChoose, children }: RowP
   }, [isCurrent, content]);
   return (
     <li ref={item}>
-      <button type="button" className={styles.row} aria-current={isCurrent && 'step'} data-moves-run="" onClick={() => void onChoose()}>
+      <button type="button" className={styles.row} aria-current={isCurrent && 'step'} data-moves-run="" onClick={choose}>
         <small>{first === last ? first : `${first}–${last}`}</small> {children}
       </button>
     </li>

@@ -21,6 +21,7 @@ import { closeSidePanel } from '../../../tabs.ts';
 import styles from '../outcome/outcome.module.css';
 import { OutcomeLines } from '../outcome/outcome-lines.tsx';
 import { withLessonKeeper } from './lesson-keeper.ts';
+import { useRevealStage } from './list-over-stage.ts';
 import { useHasSceneList } from './scene-label.tsx';
 import { SceneList } from './scene-list.tsx';
 
@@ -61,6 +62,11 @@ function Actions({ hasList }: { readonly hasList: boolean }): ReactNode {
   const title = useRunTitle() ?? '';
   const hasScenes = useOwnSceneCount() > 0 || hasList;
   const isEditing = useStageScene(({ logsEditor }) => logsEditor === 'draft');
+  const revealStage = useRevealStage();
+  const showDiagram = (): void => {
+    revealStage();
+    chooseView(session, { name: 'space-time' });
+  };
   const makeLesson = async (): Promise<void> => {
     const place = await withLessonKeeper(session, ({ keepScenes, keepAsSlide }) => {
       if (hasScenes) return keepScenes(session, title, text);
@@ -80,7 +86,7 @@ function Actions({ hasList }: { readonly hasList: boolean }): ReactNode {
         </Button>
       )}
       {useView().name !== 'space-time' && (
-        <Button title={spaceTime.show} onClick={() => chooseView(session, { name: 'space-time' })}>
+        <Button title={spaceTime.show} onClick={showDiagram}>
           {words.diagram}
         </Button>
       )}
