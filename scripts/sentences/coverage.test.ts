@@ -12,7 +12,9 @@ const NO_CLAIM =
 test('every kind of sentence in outcomes and comparisons has a check', () => {
   const { summary, outcome, compare, harm } = EN;
   const scenes = { clause: EN.scenes.clause, reason: EN.scenes.reason };
-  const kinds = pathsOf({ summary, outcome, harm, scenes, compare: { absent: compare.absent, leaderless: compare.leaderless } }).map(
+  const { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } = EN.story.reason;
+  const story = { reason: { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } };
+  const kinds = pathsOf({ summary, outcome, harm, scenes, story, compare: { absent: compare.absent, leaderless: compare.leaderless } }).map(
     (path) => path.join('.'),
   );
   const checked = new Set(CHECKS.flatMap(({ keys }) => keys));

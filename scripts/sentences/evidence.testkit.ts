@@ -36,6 +36,9 @@ export class Evidence {
   /** The user's commands that had an effect, as `{ step, command }`. */
   commands = [];
   requests = [];
+  /** The flights that have been lost, each with the `step` that first shows it so. */
+  losses = [];
+  #lostIds = new Set();
 
   constructor(run, from, to) {
     Object.assign(this, { from, to, setup: run.setup(), frames: Array.from({ length: to + 1 }, (_, step) => run.frame(step)) });
@@ -47,6 +50,10 @@ export class Evidence {
     const { event, number: step } = frame;
     if (frame.calls !== previous.calls) for (const call of frame.calls) this.calls.set(call.call, call);
     for (const fact of frame.facts) this.facts.push({ step, node: event.node, fact });
+    for (const flight of frame.flights.filter(({ status, id }) => status === 'lost' && !this.#lostIds.has(id))) {
+      this.#lostIds.add(flight.id);
+      this.losses.push({ ...flight, step });
+    }
     if (event.type === 'command' && event.by === undefined) this.#readCommand(frame);
     for (const after of frame.nodes) {
       const before = previous.nodes[after.id - 1] ?? after;
@@ -137,6 +144,13 @@ export class Evidence {
 
   wasEverStored(request) {
     return this.frames.slice(request.step).some(({ number }) => this.holdersOf(request, number).length > 0);
+  }
+
+  /** Returns the writes whose names begin with the words, including those of the steady client. */
+  writesNamed(words) {
+    const writes = [...this.calls.values()].filter(({ op }) => op.type !== 'get');
+    const requests = writes.map(({ call, askedIn, op }) => ({ call, step: askedIn, kind: { type: 'write', op } }));
+    return requests.filter((request) => requestName(request, EN).startsWith(words));
   }
 
   callOf(request) {

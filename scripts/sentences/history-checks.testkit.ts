@@ -179,7 +179,11 @@ export const HISTORY_CHECKS = [
   [
     'summary.headline.notElected',
     `${NODES} did not win`,
-    (run, ids) => eachNode(run, ids, (node) => lostCampaigns(run, node.id).length > 0 && latestWin(run, node.id)?.term !== node.term),
+    (run, ids) => {
+      // With PreVote, a former leader can campaign without leaving the term that it has won.
+      const hasWonInRange = ({ id, term }) => latestWin(run, id)?.term === term && (latestWin(run, id).ended ?? run.to) > run.from;
+      return eachNode(run, ids, (node) => lostCampaigns(run, node.id).length > 0 && !hasWonInRange(node));
+    },
   ],
   [
     'summary.headline.noLeaderAfter',

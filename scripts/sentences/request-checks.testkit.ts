@@ -88,7 +88,12 @@ const timedOut =
 export const REASONS = [
   ['not-running', `${NODE} was not running`, (_, request, id) => request.node === +id && /^node-is-(down|paused)$/.test(request.note)],
   ['no-leader', `${NODE} knew no leader`, (run, request, id) => wasAt(run, request, id, ({ lead }) => lead === 0)],
-  ['not-leader', `${NODE} was not the leader`, (run, request, id) => wasAt(run, request, id, (node) => !leads(node))],
+  [
+    'not-leader',
+    `${NODE} was not the leader`,
+    (run, request, id) =>
+      (run.setup.algorithm !== undefined || request.kind.type !== 'read') && wasAt(run, request, id, (node) => !leads(node)),
+  ],
   ['transferring', `${NODE} was transferring its leadership`, (run, request, id) => hasFact(run, request, id, 'ProposalDroppedInTransfer')],
   ['over-limit', `${NODE} had too many uncommitted bytes`, (run, request, id) => hasFact(run, request, id, 'ProposalOverLimit')],
   ['other', `${NODE} did not take it`, () => true],
@@ -185,7 +190,8 @@ export const REQUEST_CHECKS = [
   ['summary.clause.discarded', `${NAME} was discarded`, named(isDiscarded)],
   ['summary.clause.refused', `${NAME} was refused`, named(isRefused)],
   ['summary.clause.mismatch', `${NAME} failed its comparison`, named(isMismatch)],
-  ['summary.clause.unanswered', `${NAME} got no response`, named(hasNoAnswer)],
+  ['summary.clause.waiting', '(the read of .*?) is still waiting', named((run, each) => run.callOf(each)?.status === 'pending')],
+  ['summary.clause.unanswered', `${NAME} got no response`, named((run, each) => run.callOf(each)?.status === 'unknown')],
   ['summary.clause.returned', '(the read of .*?) returned (.*)', named(returns)],
   ['summary.clause.transfer.done', `${TRANSFER} succeeded`, named(isHandedOver)],
   ['summary.clause.transfer.open summary.clause.transfer.failed', `${TRANSFER} (?:has not finished|failed)`, named(isNotHandedOver)],

@@ -2,8 +2,8 @@
 import { entriesOf } from '#sim';
 import { commandName } from '../../src/view/log/cell-text.ts';
 import { EN } from '../../src/view/text/en.ts';
-import { entryOn, hasCommitted, isSame, leads, requestIn, runs } from './evidence.testkit.ts';
-import { exactlyNodes, NAME, NODE, NODES, NUMBER } from './patterns.testkit.ts';
+import { entryOn, hasCommitted, isSame, leads, requestIn } from './evidence.testkit.ts';
+import { exactlyNodes, NAME, NODE, NODES, NUMBER, numbersIn } from './patterns.testkit.ts';
 import {
   hasTwin,
   isCommitted,
@@ -17,10 +17,10 @@ import {
   steadyRequests,
 } from './request-checks.testkit.ts';
 
-const isMajority = ({ voters, votersOutgoing }, counts) =>
+export const isMajority = ({ voters, votersOutgoing }, counts) =>
   [voters, votersOutgoing].every((half) => half.length === 0 || 2 * half.filter(counts).length > half.length);
 const stepsOf = (run) => run.frames.slice(run.from + 1);
-const entryOf = (run, request, node) => node && entriesOf(node.log).find((entry) => run.isEntryOf(request, entry));
+export const entryOf = (run, request, node) => node && entriesOf(node.log).find((entry) => run.isEntryOf(request, entry));
 
 /** Makes a check of "x=1", "x=1 and x=2" or "3 writes". */
 const ofWrites = (passes) => (run, words) => {
@@ -30,7 +30,7 @@ const ofWrites = (passes) => (run, words) => {
 };
 
 /** Makes a check of a sentence that names a node and then a request. */
-const ofNode = (passes) => (run, id, name) => named((_, request) => hasTwin(run, request) || passes(run, request, id))(run, name);
+export const ofNode = (passes) => (run, id, name) => named((_, request) => hasTwin(run, request) || passes(run, request, id))(run, name);
 
 function isDoomed(run, request) {
   const excludes = (own) =>
@@ -41,14 +41,18 @@ function isDoomed(run, request) {
   return run.allowsForecast && isUncommitted(run, request) && !run.willRetry(request) && (hasTwin(run, request) || copies.every(excludes));
 }
 
-const commitBy = (run, request, id) => run.commitsOf(request).find(({ node, step }) => node === +id && step > run.from);
+export const commitBy = (run, request, id) => run.commitsOf(request).find(({ node, step }) => node === +id && step > run.from);
 
 const ofCommit = (passes) => ofNode((...all) => commitBy(...all) !== undefined && passes(...all));
 
-function wasOnMajority(run, request, id) {
+/** `ids` names the majority, or is undefined. A voter counts only if it had the entry on disk, even if it has crashed since. */
+function wasOnMajority(run, request, id, ids) {
   const { step, entry } = commitBy(run, request, id);
   const hasStored = (voter) => (entry === undefined ? voter === +id : hasCommitted(run.node(voter, step), entry));
-  return [step - 1, step].some((at) => isMajority(run.node(id, at).conf, hasStored));
+  const counts = (voter) => hasStored(voter) && (ids === undefined || numbersIn(ids).includes(voter));
+  const hasDisk = (voter) => voter === +id || run.node(voter, step).durable.last.index >= entry.index;
+  const areRight = ids === undefined || numbersIn(ids).every((voter) => hasStored(voter) && hasDisk(voter));
+  return areRight && [step - 1, step].some((at) => isMajority(run.node(id, at).conf, counts));
 }
 
 function isInherited(run, request, id) {
@@ -84,7 +88,9 @@ function wasUnsaved(run, request, id) {
 }
 
 const forwardOf = (run, { step }, id, to) =>
-  run.frames[step].flights.findLast(({ message }) => message.type === 'MsgProp' && message.from === +id && message.to === +to);
+  run.frames[step].flights.findLast(
+    ({ message }) => ['MsgProp', 'MsgReadIndex'].includes(message.type) && message.from === +id && message.to === +to,
+  );
 
 function isForwarded(run, request, id, to, end) {
   const { nodes } = run.frames[request.step];
@@ -92,17 +98,8 @@ function isForwarded(run, request, id, to, end) {
   return (
     flight !== undefined &&
     !run.wasEverStored(request) &&
-    (end.endsWith('down') ? nodes[to - 1].health === 'down' : flight.status === 'lost')
+    (end.endsWith('down') ? nodes[to - 1].health === 'down' : run.losses.some(({ id }) => id === flight.id))
   );
-}
-
-function isCutOff(run, id, term, count, total) {
-  const leader = run.node(id);
-  const hasFault = (from, to) => run.last.links.some((link) => link.from === from && link.to === to);
-  const isCut = (from, to) => run.last.links.some((link) => link.from === from && link.to === to && link.cut);
-  const within = (blocks) => leader.conf.voters.filter((voter) => runs(run.node(voter)) && !blocks(+id, voter) && !blocks(voter, +id));
-  const isCounted = within(hasFault).length <= +count && +count <= within(isCut).length;
-  return leads(leader) && leader.term === +term && leader.conf.voters.length === +total && 2 * count <= +total && isCounted;
 }
 
 function hasVotes(run, id, term) {
@@ -112,7 +109,7 @@ function hasVotes(run, id, term) {
 }
 
 /** Makes a check of the frame in which a leader has stepped down. */
-const atStepDown =
+export const atStepDown =
   (passes) =>
   (run, id, ...words) =>
     run.leaders.some(
@@ -135,8 +132,17 @@ export const SCENE_CHECKS = [
     `${NUMBER} uncommitted writes? (?:was|were) discarded`,
     (run, count) => steadyRequests(run).filter((each) => isDiscarded(run, each)).length >= +count,
   ],
+  [
+    'events.notYetMember',
+    `${NODE} gets no entries and has no vote until a membership change adds it to the cluster`,
+    (run, id) => run.last.nodes.every(({ conf }) => ![...conf.voters, ...conf.learners].includes(+id)),
+  ],
   ['scenes.reason.interrupted', 'the next command came before the outcome was certain', (run) => run.next.event.type === 'command'],
-  ['scenes.reason.committed', `${NODE} committed ${NAME} once a majority had stored it`, ofCommit(wasOnMajority)],
+  [
+    'scenes.reason.committed',
+    `${NODE} committed ${NAME} once a majority(?:, ${NODES},)? had stored it`,
+    (run, id, name, ids) => ofCommit((...all) => wasOnMajority(...all, ids))(run, id, name),
+  ],
   [
     'scenes.reason.inherited',
     `${NODE} had ${NAME} when it won, and committed it along with an entry of its own term`,
@@ -163,11 +169,6 @@ export const SCENE_CHECKS = [
     'scenes.reason.inNoLog',
     `${NODE} was asked for ${NAME}, but no log has it`,
     ofNode((run, each, id) => each.node === +id && isInNoLog(run, each)),
-  ],
-  [
-    'scenes.reason.cutOff',
-    `${NODE} still acts as the leader of term ${NUMBER}, but can get acknowledgements from only ${NUMBER} of ${NUMBER} voters(?:, counting itself)?`,
-    isCutOff,
   ],
   [
     'scenes.reason.survives',

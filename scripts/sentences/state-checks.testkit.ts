@@ -15,23 +15,23 @@ const isMajority = (run, node, counts) =>
   halvesOf(node).every((voters) => 2 * voters.filter((id) => run.node(id) && counts(run.node(id))).length > voters.length);
 
 /** Checks a count such as "2 of 5 voters; a majority is 3" against a node's configuration. */
-function isShare(run, node, counts, [have, size, oldHave, oldSize, needed]) {
+export function isShare(run, node, counts, [have, size, oldHave, oldSize, needed]) {
   const actual = halvesOf(node).flatMap((voters) => [voters.filter((id) => run.node(id) && counts(run.node(id))).length, voters.length]);
   const said = [have, size, oldHave, oldSize].filter(Boolean);
   return `${actual}` === `${said}` && (needed === undefined || +needed === Math.floor(size / 2) + 1);
 }
 
-function carries(run, from, to, type) {
+export function carries(run, from, to, type) {
   const { cut, hold, loss, drops = [], holds = [] } = linkOf(run, from.id, to.id);
   return !cut && !hold && loss < 1_000 && !drops.includes(type) && !holds.includes(type);
 }
-const exchanges = (run, from, to, type) =>
+export const exchanges = (run, from, to, type) =>
   runs(from) && runs(to) && (from === to || (carries(run, from, to, type) && carries(run, to, from, `${type}Resp`)));
 const acknowledges = (run) => (node) => exchanges(run, run.leader, node, 'MsgApp');
 const isCutOff = (run, node) => !carries(run, run.leader, node, '') && !carries(run, node, run.leader, '');
 const mayWin = (run, node) =>
   node.conf.voters.includes(node.id) && isMajority(run, node, (voter) => exchanges(run, node, voter, 'MsgVote'));
-const isNewer = (a, b) => a.term > b.term || (a.term === b.term && a.index > b.index);
+export const isNewer = (a, b) => a.term > b.term || (a.term === b.term && a.index > b.index);
 
 const holds = (entry) => (node) => isSame(entryOn(node, entry.index), entry);
 /** The leader's entries beyond its commit index. */
@@ -169,7 +169,7 @@ export const STATE_CHECKS = [
   [
     'outcome.replicates',
     `the leader can get acknowledgements from ${SHARE}(?:, counting itself(?: among the (?:new|old))?)?; ${MAJORITY}`,
-    (run, ...share) => isShare(run, run.leader, acknowledges(run), share),
+    (run, ...share) => isShare(run, run.leader, (node) => acknowledges(run)(node) && node.term <= run.leader.term, share),
   ],
   ['outcome.noCommit', 'it cannot commit a new write', isForecast],
   ['outcome.leads', `${NODE} leads term ${NUMBER}`, (run, id, term) => isRunningLeader(run, id) && run.node(id).term === +term],

@@ -6,19 +6,26 @@ import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
 import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
+import { FAULT_CHECKS } from './fault-checks.testkit.ts';
 import { HISTORY_CHECKS } from './history-checks.testkit.ts';
 import { REQUEST_CHECKS } from './request-checks.testkit.ts';
 import { SCENE_CHECKS } from './scene-checks.testkit.ts';
 import { STATE_CHECKS } from './state-checks.testkit.ts';
 import { VIOLATION_CHECKS } from './violation-checks.testkit.ts';
 
-export const CHECKS = [...REQUEST_CHECKS, ...HISTORY_CHECKS, ...STATE_CHECKS, ...CONTRAST_CHECKS, ...VIOLATION_CHECKS, ...SCENE_CHECKS].map(
-  ([keys, pattern, passes]) => ({
-    keys: keys.split(' '),
-    pattern: new RegExp(`^${pattern}$`, 'i'),
-    passes,
-  }),
-);
+export const CHECKS = [
+  ...REQUEST_CHECKS,
+  ...HISTORY_CHECKS,
+  ...STATE_CHECKS,
+  ...CONTRAST_CHECKS,
+  ...VIOLATION_CHECKS,
+  ...SCENE_CHECKS,
+  ...FAULT_CHECKS,
+].map(([keys, pattern, passes]) => ({
+  keys: keys.split(' '),
+  pattern: new RegExp(`^${pattern}$`, 'i'),
+  passes,
+}));
 
 /** A check that finds no leader or no entry to look at has failed. */
 function holds({ pattern, passes }, evidence, claim) {

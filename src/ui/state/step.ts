@@ -39,6 +39,8 @@ interface StepCache {
   readonly subject: StageScene['subject'];
   /** A new command can make a scene of the step before it. */
   acts: object;
+  /** The step before the first scene of commands announces them. A link's later frames, and so that scene, arrive after its step. */
+  announcedCommands: number;
   readonly run: NarratedRun;
   /** The steps that were described last. Several components ask for the same ones. */
   recent: readonly { readonly step: Step; readonly frame: Frame; readonly isDetailed: boolean }[];
@@ -69,7 +71,7 @@ function cacheOf(session: Session): StepCache {
     outcomes: OUTCOMES,
     topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
   };
-  const cache = { scenes, subject, run, acts: session.scenario().acts, recent: [] };
+  const cache = { scenes, subject, run, acts: session.scenario().acts, announcedCommands: 0, recent: [] };
   caches.set(session, cache);
   return cache;
 }
@@ -83,12 +85,17 @@ export function describeStep(session: Session, number: FrameNumber, isDetailed: 
   const cache = cacheOf(session);
   const frame = session.frame(number);
   const { acts } = session.scenario();
-  if (cache.acts !== acts) Object.assign(cache, { acts, recent: [] });
+  const announcedCommands = countOfFirstCommands(session);
+  if (cache.acts !== acts || cache.announcedCommands !== announcedCommands) Object.assign(cache, { acts, announcedCommands, recent: [] });
   const cached = cache.recent.find((each) => each.frame === frame && each.isDetailed === isDetailed);
   if (cached !== undefined) return cached.step;
   const step = withRequestsAt(frame, stepAt(cache.run, describedFrame(session, number).number, isDetailed));
   cache.recent = [{ step, frame, isDetailed }, ...cache.recent.slice(0, RECENT_STEPS)];
   return step;
+}
+
+function countOfFirstCommands(session: Session): number {
+  return commandScenesOf(narratedRun(session))?.all()[0]?.commands.length ?? 0;
 }
 
 /** Other regions may have answered a client since the step. */
@@ -108,6 +115,7 @@ export function useStep(at?: FrameNumber): Step {
   useScenes();
   useStageScene();
   useSessionState(({ acts }) => acts);
+  useSessionState(() => countOfFirstCommands(session));
   const { number } = useSessionState((state) =>
     isMoving(state) ? describedFrame(session, at ?? state.cursor) : session.frame(at ?? state.cursor),
   );

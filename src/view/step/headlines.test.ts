@@ -86,7 +86,7 @@ test('a newcomer is led from the crash to the restart, the partition, the write 
   const halves = partition([[leader, ...others.slice(0, 2)], others.slice(2)]);
   expect(settled(halves).idea.act).toBe('write');
   const write = (node: number): Command => ({ type: 'request', node, op: { type: 'put', key: 'x', value: '7' } });
-  expect(settled(halves, write).idea).toEqual({ act: 'heal', text: EN.story.try.heal });
+  expect(settled(halves, write).idea).toEqual({ act: 'heal', text: EN.story.try.heal, remedyOnly: EN.story.try.healNext });
   const healed = settled(
     halves,
     write,

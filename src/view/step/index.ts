@@ -29,6 +29,7 @@ export { ruleAtWork } from './rule-at-work.ts';
 export { historyAt, type NarratedRun, pointsAt, pointsAtOtherEntries, type Scene } from './run.ts';
 export { type CommandScene, type CommandScenes, commandScenesOf } from './scenes/command-scenes.ts';
 export { commandsText } from './scenes/commands-text.ts';
+export { announcementOf, comingFirstScene } from './scenes/first-commands.ts';
 export { type SceneRow, sceneRows } from './scenes/scene-rows.ts';
 export { linesOf, type Step, type StepSentences, stepAt, stopsOf } from './step.ts';
 export { type EventSentences, eventSentences } from './step-text.ts';

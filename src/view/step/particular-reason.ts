@@ -1,22 +1,9 @@
 /** The sentence under a headline of playback that says what is unusual about its event. An ordinary event gets the rule at work instead. */
-import { type NodeId, RULES } from '#raft';
-import {
-  decides,
-  entriesOf,
-  entryAt,
-  type Frame,
-  type FrameNumber,
-  followsRaft,
-  type Happening,
-  halvesOf,
-  lastIdOf,
-  type Moment,
-  nodeOf,
-  storedOn,
-} from '#sim';
+import { entriesOf, entryAt, type FrameNumber, followsRaft, type Happening, type Moment, nodeOf, storedOn } from '#sim';
 import { commandName } from '../log/cell-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
-import { failedCandidates, staleLeaderBeside } from './elections/rivals.ts';
+import { failedCandidacies, failedElectionText } from './elections/failed-election.ts';
+import { staleLeaderBeside } from './elections/rivals.ts';
 import { isNoOp, rivalEntries, writeIn } from './entry-names.ts';
 import { keepsCommits } from './outcome/request-text.ts';
 import { removedEntries } from './replication/discarded.ts';
@@ -31,6 +18,7 @@ export function particularReason(run: NarratedRun, { type, frame, parts }: Momen
   if (type === 'crash') return unsavedWriteReason(run, event, text);
   if (type === 'waiting') return missingCopiesReason(run, event, text);
   if (type === 'candidate') return failedTermReason(run, event, text);
+  if (type === 'refusal') return denialReason(run, event, text);
   if (type === 'win') return staleLeaderReason(run, event, text);
   if (type === 'step-down') return removalReason(run, event, text);
   if (type === 'store') return resendReason(run, event, text);
@@ -48,20 +36,15 @@ function isSound(run: NarratedRun, step: FrameNumber): boolean {
   return followsRaft(setup) && setup.logs === undefined && keepsCommits(run.frame(step));
 }
 
-function failedTermReason(run: NarratedRun, { term, frame }: Happening, { story }: Catalogue): string | undefined {
-  const candidates = failedCandidates(run, term - 1, frame);
-  const [first, second] = candidates;
-  if (first === undefined) return undefined;
-  if (second === undefined && isBehindMajority(run.frame(frame), first)) return story.reason.outdatedLog(first);
-  return story.reason.noWinner(candidates, term - 1);
+/** Explains the election before the one that starts, if nobody has won it. */
+function failedTermReason(run: NarratedRun, { term, frame }: Happening, text: Catalogue): string | undefined {
+  return failedElectionText(run, failedCandidacies(run, term - 1, frame), frame, text);
 }
 
-function isBehindMajority({ nodes }: Frame, id: NodeId): boolean {
-  const candidate = nodeOf(nodes, id);
-  if (candidate === undefined) return false;
-  const own = lastIdOf(candidate.log);
-  const ahead = nodes.filter(({ log }) => !RULES.isUpToDate(own.term, own.index, lastIdOf(log).term, lastIdOf(log).index));
-  return decides(halvesOf(candidate.conf, (voter) => ahead.some((node) => node.id === voter)));
+/** The step's own reason lists both logs, which takes too long to read. */
+function denialReason(run: NarratedRun, { frame, node, other }: Happening, text: Catalogue): string | undefined {
+  const isOutdated = run.frame(frame).facts.some((fact) => fact.type === 'VoteRejected' && fact.reason === 'log-behind');
+  return isOutdated ? text.story.reason.newerLog(node, other) : stepClauses(run, frame, text).because;
 }
 
 function unsavedWriteReason(run: NarratedRun, { frame: step, node }: Happening, text: Catalogue): string | undefined {

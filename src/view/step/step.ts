@@ -3,7 +3,7 @@
  * the same however the step was reached. Only its sentences depend on the language.
  */
 
-import { type EventKind, type Frame, type FrameNumber, paceOf, Stops, type VirtualTime } from '#sim';
+import { type EventKind, type Frame, type FrameNumber, leaderOf, paceOf, Stops, type VirtualTime } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { type Sentence, sentenceOf, withReferences } from '../text/references.ts';
 import { causeMarks } from './cause.ts';
@@ -48,7 +48,10 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   const eventAt = (at: FrameNumber): RunEvent => runEventOf(run.frame(at), at === 0 ? undefined : run.frame(at - 1));
   const own = eventAt(number);
   const scene = scenes.find(({ frame }) => frame === number);
-  const outcome = run.outcomes?.at(run, number, isDetailed);
+  // A link can open just before its first command. A routine event there would distract from that command.
+  const isRoutine = scene === undefined && !isDetailed && run.keyEvents().at(number) === undefined;
+  const announcement = isRoutine ? run.outcomes?.announcementAt(run, number) : undefined;
+  const outcome = announcement === undefined ? run.outcomes?.at(run, number, isDetailed) : undefined;
   // Up to the last scene, the author says what matters.
   const consequence = scenes.some(({ frame }) => frame >= number) ? undefined : run.outcomes?.consequenceAt(run, number);
   // The end of Deliver all is described by its most important event, unless an outcome sums it up.
@@ -58,7 +61,7 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   // The start of the last node is a stop because runs open there, but it is not what a scene is about.
   const isKey = key !== undefined && !(own.frame.event.type === 'boot' && own.frame.time === 0);
   const ofCommands = outcome && run.outcomes?.subject(run, outcome);
-  const event = (scene ?? ofCommands) === undefined || isKey || isDetailed ? decision : undefined;
+  const event = (scene ?? ofCommands ?? announcement) === undefined || isKey || isDetailed ? decision : undefined;
   const eventSubject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
   const state = ofCommands ?? outcome?.state;
   const subject = state === undefined ? eventSubject : { ...eventSubject, nodes: state.nodes, entries: state.entries ?? [] };
@@ -107,6 +110,7 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
       return marks;
     },
     sentences: (text, isPlaying = false) => {
+      if (announcement !== undefined) return announcedSentences(announcement(text), context.frame, text);
       const own = sentencesOf(run, context, described, text, isPlaying);
       const summed = outcome && run.outcomes?.addTo(run, own, outcome, isKey || isDetailed, isDetailed, text);
       if (summed?.outcome === undefined || !consequence?.discardsGivenWrite) return summed ?? own;
@@ -114,6 +118,11 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
       return { ...summed, headline, outcome: { ...summed.outcome, headline } };
     },
   };
+}
+
+function announcedSentences(headline: string, frame: Frame, text: Catalogue): StepSentences {
+  const leader = leaderOf(frame);
+  return { headline: sentenceOf(headline), reason: leader && sentenceOf(withReferences(text).story.state.leads(leader.id)) };
 }
 
 function sentencesOf(

@@ -10,6 +10,8 @@ export interface Invitation {
   /** Undefined once the user has tried everything. */
   readonly act: StageAct | undefined;
   readonly text: string;
+  /** Takes the place of `text` after the reason of a scene, which may have named the fault already. */
+  readonly remedyOnly?: string;
   /** The course is offered before the user's first command, and after the last suggestion. */
   readonly offersCourse?: boolean;
 }
@@ -20,8 +22,8 @@ export function invitation({ story }: Catalogue, frame: Frame, done: readonly Co
   const has = (...types: readonly Command['type'][]): boolean => done.some(({ type }) => types.includes(type));
   const down = frame.nodes.find(isDown);
   const write: Invitation | undefined = has('request', 'write-every') ? undefined : { act: 'write', text: words.write };
-  if (frame.links.some(({ cut }) => cut)) return write ?? { act: 'heal', text: words.heal };
-  if (down !== undefined) return { act: 'restart', text: words.restart(down.id) };
+  if (frame.links.some(({ cut }) => cut)) return write ?? { act: 'heal', text: words.heal, remedyOnly: words.healNext };
+  if (down !== undefined) return { act: 'restart', text: words.restart(down.id), remedyOnly: words.restartNext(down.id) };
   if (!has('crash')) return { act: 'crash', text: done.length === 0 ? words.crash : words.crashNext, offersCourse: done.length === 0 };
   if (frame.nodes.length > 1 && !has('partition', 'topology', 'cut')) return { act: 'isolate', text: words.isolate };
   return write ?? { act: undefined, text: words.more, offersCourse: true };

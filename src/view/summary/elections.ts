@@ -3,7 +3,16 @@ import type { AnyFact } from '#node';
 import type { NodeId, Term } from '#raft';
 import type { FrameNumber } from '#sim';
 import { isVoter } from '../network/reach.ts';
-import { type AtNode, type Denial, knownAt, type Leadership, type LeadershipEnd, type LostCampaigns, type Summary } from './facts.ts';
+import {
+  type AtNode,
+  type Candidacy,
+  type Denial,
+  knownAt,
+  type Leadership,
+  type LeadershipEnd,
+  type LostCampaigns,
+  type Summary,
+} from './facts.ts';
 import { hasWon, isLeader, type NodeChange, takesHandover } from './node-change.ts';
 
 interface LeadershipRecord extends Omit<Leadership, 'end'> {
@@ -92,11 +101,28 @@ export class Elections {
     return winner && this.#handovers.has(handoverKey(node, winner.node, end.term)) ? { ...end, cause: 'transfer' } : end;
   }
 
-  /** `latestTerm` is the highest term of any node at `to`. */
-  between(from: FrameNumber, to: FrameNumber, latestTerm: Term): Pick<Summary, 'leaders' | 'campaigns' | 'failedTerms'> {
-    const leaders = this.#leaderships
+  /** Returns everybody who acted as a leader at some step from `from` to `to`. */
+  leadersBetween(from: FrameNumber, to: FrameNumber): readonly Leadership[] {
+    return this.#leaderships
       .filter(({ frame, end }) => frame <= to && (end === undefined || end.frame > from))
       .map((leadership) => ({ ...leadership, end: this.#endAt(leadership, to) }));
+  }
+
+  /** Returns the elections that started after the step `from`, as they stand at `to`. */
+  candidaciesBetween(from: FrameNumber, to: FrameNumber): readonly Candidacy[] {
+    return this.#campaigns
+      .filter(({ frame, isPreVote }) => frame > from && frame <= to && !isPreVote)
+      .map(({ node, term, frame, denials }) => ({
+        node,
+        term,
+        frame,
+        isWon: knownAt(this.#wins.get(term), to)?.node === node,
+        denials: denialsBy(denials, to),
+      }));
+  }
+
+  /** `latestTerm` is the highest term of any node at `to`. */
+  between(from: FrameNumber, to: FrameNumber, latestTerm: Term): Pick<Summary, 'leaders' | 'campaigns' | 'failedTerms'> {
     // A node that crashes before it has saved its term can campaign in that term again.
     const hasWonTerm = ({ node, term, isPreVote }: Campaign): boolean => !isPreVote && knownAt(this.#wins.get(term), to)?.node === node;
     const lost = this.#campaigns.filter(
@@ -111,7 +137,7 @@ export class Elections {
       if (!isPreVote && !hasLeader && term < latestTerm) failedTerms.add(term);
     }
     return {
-      leaders,
+      leaders: this.leadersBetween(from, to),
       campaigns: [...byNode.values()].map((campaigns) => lostCampaigns(campaigns, to)).sort((a, b) => a.node - b.node),
       failedTerms: [...failedTerms].sort((a, b) => a - b),
     };
@@ -121,8 +147,12 @@ export class Elections {
 function lostCampaigns(campaigns: readonly Campaign[], to: FrameNumber): LostCampaigns {
   const { node, frame, denials } = campaigns.at(-1) as Campaign;
   const terms = campaigns.filter(({ isPreVote }) => !isPreVote).map(({ term }) => term);
-  const denial = campaigns.length === 1 ? DENIALS.find((each) => (denials[each] ?? Number.POSITIVE_INFINITY) <= to) : undefined;
+  const denial = campaigns.length === 1 ? denialsBy(denials, to)[0] : undefined;
   return { node, frame, terms, preVotes: campaigns.length - terms.length, denial };
+}
+
+function denialsBy(denials: Campaign['denials'], to: FrameNumber): readonly Denial[] {
+  return DENIALS.filter((each) => (denials[each] ?? Number.POSITIVE_INFINITY) <= to);
 }
 
 function denialOf(fact: Extract<AnyFact, { readonly type: 'VoteRejected' | 'VoteIgnored' }>): Denial | undefined {

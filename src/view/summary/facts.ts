@@ -42,6 +42,14 @@ export interface LostCampaigns extends AtNode {
   readonly denial: Denial | undefined;
 }
 
+/** One node's campaign in one term, without its pre-votes. `frame` is its start. */
+export interface Candidacy extends AtNode {
+  readonly term: Term;
+  readonly isWon: boolean;
+  /** The reasons for which voters have denied it their votes. */
+  readonly denials: readonly Denial[];
+}
+
 /** Both fields are unset if the client gave up for another reason. */
 export interface Abandonment extends AtStep {
   readonly hasTimedOut?: boolean;
@@ -90,7 +98,7 @@ export interface RequestFate extends AtNode {
   readonly abandoned: Abandonment | undefined;
   /** A node dropped it, and it has no entry; or a committed change was cancelled; or a transfer failed. */
   readonly refused: Refusal | undefined;
-  /** A conflicting entry was committed. */
+  /** From this step on, its entry conflicts with a committed one. */
   readonly superseded: AtStep | undefined;
   /** No log and no message has its entry any more. */
   readonly discarded: AtStep | undefined;

@@ -25,6 +25,15 @@ export function proposalRefusalIn(facts: readonly AnyFact[]): RefusalReason | un
   return facts.map(({ type }) => PROPOSALS[type]).find(Boolean);
 }
 
+/** Returns why the node has dropped a client's request. Only the paper's algorithm refuses a request because the node is a follower. */
+export function dropReasonOf({ frame, after }: NodeChange): RefusalReason {
+  const reported = proposalRefusalIn(frame.facts);
+  if (reported !== undefined || isLeader(after)) return reported ?? 'other';
+  const runsProgram = frame.handled !== undefined;
+  if (runsProgram) return 'not-leader';
+  return after.lead === 0 ? 'no-leader' : 'other';
+}
+
 /** Returns why the node has ignored a request for a transfer. A leader ignores an unknown target without reporting a fact. */
 export function transferRefusalOf({ frame, after }: NodeChange, target: NodeId): RefusalReason | undefined {
   const reported = frame.facts.map(({ type }) => TRANSFERS[type]).find(Boolean);

@@ -21,7 +21,9 @@ export class RequestEntries {
   }
 
   append(request: RequestRecord, { index, term, data }: EntryContent, { frame, after }: NodeChange): void {
-    const entry = { index, term, data, appended: { frame: frame.number, node: after.id } };
+    const entry: EntryRecord = { index, term, data, appended: { frame: frame.number, node: after.id } };
+    // A stale leader can append an entry where its successor has already committed another.
+    if (this.#commits.conflictsWith(entry)) entry.superseded = { frame: frame.number };
     request.entries.push(entry);
     this.#watched.set(entry, request);
   }

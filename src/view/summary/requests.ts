@@ -5,7 +5,7 @@ import { type Command, changesIn, entryAt, type Frame, type FrameNumber, lastInd
 import type { Commits } from './commits.ts';
 import { lastChangeOf, type RefusalReason, type RequestFate, type RequestKind } from './facts.ts';
 import { hasWon, isLeader, type NodeChange, takesHandover } from './node-change.ts';
-import { abortReasonOf, changeRefusalOf, proposalRefusalIn, transferRefusalOf } from './refusals.ts';
+import { abortReasonOf, changeRefusalOf, dropReasonOf, proposalRefusalIn, transferRefusalOf } from './refusals.ts';
 import { RequestEntries } from './request-entries.ts';
 import { fateAt, type RequestRecord } from './request-record.ts';
 
@@ -121,8 +121,7 @@ export class Requests {
       const request = this.#byCall.get(fact.call);
       if (request !== undefined && isLeader(after)) request.committed ??= { frame: frame.number, node: after.id };
     } else if (fact.type === 'RequestDropped') {
-      const fallback = isLeader(after) ? 'other' : 'not-leader';
-      this.#refuse(this.#byCall.get(fact.call), proposalRefusalIn(frame.facts) ?? fallback, change);
+      this.#refuse(this.#byCall.get(fact.call), dropReasonOf(change), change);
     } else if (fact.type === 'ConfChangeIgnored') this.#refuse(this.#undecidedChange(fact.change.changes), changeRefusalOf(fact), change);
     else if (fact.type === 'ConfCancelled') {
       const isCancelled = ({ entries }: RequestRecord): boolean =>

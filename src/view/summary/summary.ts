@@ -4,8 +4,9 @@ import { type ClusterSetup, type Frame, type FrameNumber, lastAtMost, nodeIn, no
 import { mayDifferInFaults } from '../faults/node-faults.ts';
 import { type Commit, Commits } from './commits.ts';
 import { Elections } from './elections.ts';
-import type { Fault, Summary } from './facts.ts';
+import type { Candidacy, Fault, Leadership, Summary } from './facts.ts';
 import { Faults } from './faults.ts';
+import { type Loss, Losses } from './losses.ts';
 import type { NodeChange } from './node-change.ts';
 import { Requests } from './requests.ts';
 import { Returns } from './returns.ts';
@@ -21,6 +22,7 @@ class Chronicle {
   readonly commands: FrameNumber[] = [];
   readonly commits = new Commits();
   readonly elections = new Elections();
+  readonly losses = new Losses();
   readonly requests: Requests;
   readonly returns: Returns;
   readonly faults: Faults;
@@ -49,6 +51,7 @@ class Chronicle {
     }
     this.requests.add(previous, frame, change);
     this.returns.add(previous, frame);
+    this.losses.add(previous, frame);
     if (mayDifferInFaults(before, after) || frame.links !== previous.links) this.faults.add(frame);
   }
 }
@@ -99,6 +102,21 @@ export function commitAt(run: SummarizedRun, index: Index, to: FrameNumber): Com
 /** Returns the faults in force at a step. */
 export function faultsAt(run: SummarizedRun, step: FrameNumber): readonly Fault[] {
   return chronicleOf(run, step).faults.at(step);
+}
+
+/** Returns everybody who has led up to the step `to`, in the order of their wins. */
+export function leadersUpTo(run: SummarizedRun, to: FrameNumber): readonly Leadership[] {
+  return chronicleOf(run, to).elections.leadersBetween(0, to);
+}
+
+/** Returns the elections that started after the step `from`, up to and including `to`. */
+export function candidaciesBetween(run: SummarizedRun, from: FrameNumber, to: FrameNumber): readonly Candidacy[] {
+  return chronicleOf(run, to).elections.candidaciesBetween(from, to);
+}
+
+/** Returns the messages that were lost after the step `from`, up to and including `to`. */
+export function lossesBetween(run: SummarizedRun, from: FrameNumber, to: FrameNumber): readonly Loss[] {
+  return chronicleOf(run, to).losses.between(from, to);
 }
 
 /** Returns the step of the user's last command with an effect, up to the step `to`; 0 if there is none. */

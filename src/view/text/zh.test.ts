@@ -1,6 +1,7 @@
 /** Both catalogues, text by text: nothing is empty, nothing has a hole in it, and Chinese is Chinese. */
 
 import { expect, test } from 'vitest';
+import { ABSENCES as ABSENCE_CAUSES } from '../step/scenes/reasons/absent-voters.ts';
 import { languageFor } from './catalogue.ts';
 import { MESSAGE_NAME_EN } from './en/messages.ts';
 import { EN } from './en.ts';
@@ -128,6 +129,8 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   written: ['role:leader:2', 'sent:MsgApp:1:0'],
 };
 
+const ABSENCES = [[{ cause: 'down', nodes: [1] }], ABSENCE_CAUSES.map((cause) => ({ cause, nodes: [2, 3] }))];
+
 /** What stands by name in a table of its own text. */
 const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown, unknown]>>>> = {
   'events.commitsWithNoOp': NAMED_WRITE,
@@ -234,6 +237,8 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'marks.copies.knows': { leader: ['…', '…'] },
   'marks.copies.knownTo': { leader: ['…', '…'] },
   'marks.copies.writing': { leader: ['…', '…'] },
+  'scenes.reason.absent': { absences: ABSENCES },
+  'scenes.reason.notNeeded': { absences: ABSENCES },
   'outcome.divided': { sides: [[[1, 2], [3]], [[1]]] },
   'story.headline.refused': { request: ['…', '…'] },
   'story.headline.unreachable': { request: ['…', '…'] },

@@ -7,8 +7,8 @@ import type { ShownNarration } from './use-narration.ts';
 export function explanationOf({ reason, outcome }: ShownNarration, idea: Invitation | undefined): Sentence | undefined {
   const gist = outcome?.gist;
   if (idea === undefined || gist?.isUrgent === true) return gist?.text ?? reason;
-  const keepsReason = outcome?.scene !== undefined && idea.act !== 'join';
-  return sentenceOf(keepsReason ? `${gist?.text.text ?? ''} ${idea.text}`.trim() : idea.text);
+  const sceneReason = outcome?.scene !== undefined && idea.act !== 'join' ? gist?.text.text : undefined;
+  return sentenceOf(sceneReason ? `${sceneReason} ${idea.remedyOnly ?? idea.text}` : idea.text);
 }
 
 /**

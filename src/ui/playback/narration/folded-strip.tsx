@@ -18,6 +18,7 @@ import { SummaryButton } from './outcome/summary-button.tsx';
 import { SceneCountdown } from './scene-countdown.tsx';
 import { ReplayButton, useOffersReplay } from './scenes/replay-button.tsx';
 import { SceneLabel, useHasSceneList } from './scenes/scene-label.tsx';
+import { useComingCommands } from './scenes/use-coming-commands.ts';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import { Upcoming } from './upcoming.tsx';
@@ -45,7 +46,9 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const playing = useSessionState((state) => state.playing);
   const { number } = useFrame();
   const { scene } = useScene(number);
-  const { place, of, commands } = useScenePlace(number);
+  const { place, of, commands: given } = useScenePlace(number);
+  const coming = useComingCommands(headline.text);
+  const commands = given ?? coming;
   const offersReplay = useOffersReplay();
   const isAtScene = scene?.name === headline.text && idea === undefined;
   const introduction = useIntroduction()?.sentence;
@@ -68,7 +71,7 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
     <section className={styles.strip} aria-label={screen.narration.label} data-notes={hasNotes} data-commands={commands !== undefined}>
       {commands !== undefined && (
         <p className={styles.scene}>
-          <SceneLabel place={place} of={of} /> <span>· {commands}</span>
+          {place > 0 && <SceneLabel place={place} of={of} />} <span>{place > 0 ? `· ${commands}` : commands}</span>
         </p>
       )}
       <div className={styles.text} data-whole={hasNotes && isAtScene}>
@@ -76,7 +79,7 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
           <Sentence>{headline}</Sentence>
           <SceneCountdown />
         </h2>
-        {hasNotes && !isAtScene && !playing && manualHint && <p className={styles.hint}>{manualHint}</p>}
+        {hasNotes && !isAtScene && !playing && !offersReplay && manualHint && <p className={styles.hint}>{manualHint}</p>}
         {explanation && <p>{explanation}</p>}
         {event && (
           <div className={styles.event} data-whole="false">

@@ -9,11 +9,12 @@ export interface Introduction {
 }
 
 /** Returns the sentence under the headline of `moment`, which is null before the first event, and 'start' while the run waits at its start. */
-export function introductionAt(moment: Moment | null | 'start', { story: { introduction } }: Catalogue): Introduction | undefined {
+export function introductionAt(moment: Moment | null | 'start', { story: { introduction, rule } }: Catalogue): Introduction | undefined {
   const under = (headlineCount: number, sentence: string): Introduction => ({ sentence, letters: lettersOf(sentence) / headlineCount });
   if (moment === 'start') return under(1, introduction.purpose);
   if (moment === null) return under(1, introduction.timer);
   if (moment.type === 'candidate' || moment.type === 'vote') return under(2, introduction.majority);
-  if (moment.type === 'win' || moment.type === 'term-commit') return under(2, introduction.purpose);
+  if (moment.type === 'win') return under(1, introduction.purpose);
+  if (moment.type === 'term-commit') return under(1, rule.noOp);
   return undefined;
 }

@@ -60,14 +60,14 @@ test('the headline of a lost write stays until its rule has been read, but not t
 test('a first visit leaves time to read each sentence of the introduction as well as its headlines', async () => {
   const shown = await playHeadlines(await openDesk({ breath }), { isFirstVisit: true });
   const { timer, majority, purpose } = EN.story.introduction;
-  for (const sentence of [timer, majority, purpose]) {
+  for (const sentence of [timer, majority, purpose, EN.story.rule.noOp]) {
     const above = shown.filter((each) => each.sentence === sentence);
     const spare = above.reduce((sum, { headline, seconds }) => sum + seconds - headlineSeconds(headline), 0);
     expect(spare, sentence).toBeGreaterThan(lettersOf(sentence) / LETTERS_PER_SECOND - 0.1);
   }
 });
 
-test('a first visit has a leader after about 12 seconds, and is calm after about 20', async () => {
+test('a first visit has a leader after about 12 seconds, and is calm after about 27', async () => {
   const desk = await openDesk({ breath });
   desk.session.setPlay({ sentenceLetters: 1 });
   const shown = await playHeadlines(desk, { isFirstVisit: true, scenes: [{ frame: 300, name: 'Steady state' }] });
@@ -79,7 +79,7 @@ test('a first visit has a leader after about 12 seconds, and is calm after about
       )
       .reduce((sum, { seconds }) => sum + seconds, 0);
   expect(secondsUntil(/wins/)).toBeLessThan(13);
-  expect(secondsUntil(/is the leader/)).toBeLessThan(22);
+  expect(secondsUntil(/is the leader/)).toBeLessThan(28);
 });
 
 test('a read at an isolated leader is told as a request, as waiting, and as given up', async () => {

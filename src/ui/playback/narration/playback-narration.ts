@@ -2,8 +2,8 @@
 import type { SessionState } from '#session';
 import { type Frame, leaderOf } from '#sim';
 import {
+  announcementOf,
   commandScenesOf,
-  commandsText,
   failureReason,
   lostWriteHeadline,
   lostWriteIn,
@@ -18,17 +18,15 @@ import { type Catalogue, sentenceOf, withReferences } from '#view/text';
 import { isHeadlineOver } from '../../state/playback-headline.ts';
 import type { ShownNarration } from './use-narration.ts';
 
-const ANNOUNCED_COMMANDS = 2;
-
 /** Returns the text for a frame that has no outcome. Its reason says what is unusual about the event, or else states the rule at work. */
 export function playbackNarration(run: NarratedRun, telling: SessionState['telling'], frame: Frame, text: Catalogue): ShownNarration {
   const { moment, isPrelude, isBetweenScenes, comingScene } = telling;
   if (isPrelude) return { headline: sentenceOf(text.story.state.prelude), step: 0 };
   if (comingScene !== null) {
     const own = commandScenesOf(run)?.after(frame.number);
-    const commands = own !== undefined && own.start > frame.number ? commandsText(run, own.commands, text, ANNOUNCED_COMMANDS) : '';
-    const name = run.scenes?.find((scene) => scene.frame === comingScene.frame)?.name ?? commands;
-    return { headline: sentenceOf(text.story.state.nextScene(name)), step: 0 };
+    const name = run.scenes?.find((scene) => scene.frame === comingScene.frame)?.name;
+    const isAboutCommands = name === undefined && own !== undefined && own.start > frame.number;
+    return { headline: sentenceOf(isAboutCommands ? announcementOf(run, own, text) : text.story.state.nextScene(name ?? '')), step: 0 };
   }
   // The first candidates get their headline together, once the last of them has timed out.
   const isFirstElection = moment === null && leaderOf(frame) === undefined && frame.nodes.some(({ state }) => state === 'StateCandidate');

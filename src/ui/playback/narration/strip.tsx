@@ -18,6 +18,7 @@ import { SummaryButton } from './outcome/summary-button.tsx';
 import { SceneCountdown } from './scene-countdown.tsx';
 import { ReplayButton, useOffersReplay } from './scenes/replay-button.tsx';
 import { SceneLabel } from './scenes/scene-label.tsx';
+import { useComingCommands } from './scenes/use-coming-commands.ts';
 import { Sentence } from './sentence.tsx';
 import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
@@ -107,9 +108,11 @@ function StepText({ narration, idea, action, links, isDetailed }: StepTextProps)
   const { place, of, commands } = useScenePlace(frame.number);
   const { headline, outcome } = narration;
   const since = outcome?.lines.length ? outcome.since : undefined;
-  // In Manual, this line tells the user what to do next.
   const manualHint = useManualHint();
-  const skipped = manualHint ?? (since === undefined || frame.manual !== undefined ? narration.skipped : undefined);
+  const ownRemark = manualHint ?? (since === undefined || frame.manual !== undefined ? narration.skipped : undefined);
+  // In Manual, this line tells the user what to do next. The recipient of a link first needs to know what its sender did.
+  const comingCommands = useComingCommands(headline.text);
+  const skipped = useOffersReplay() && (commands ?? comingCommands) !== undefined ? undefined : ownRemark;
   // A phone has room for a scene's note, but not for its event too. Why? leads to that.
   const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration, isDetailed);
   const introduction = useIntroduction()?.sentence;
@@ -119,14 +122,18 @@ function StepText({ narration, idea, action, links, isDetailed }: StepTextProps)
   const isAtEnd = useIsAtConclusion();
   const inside = useInside();
   const where = useCountsSubsteps() ? views.insideNode(inside) : place > 0 && <SceneLabel place={place} of={of} />;
-  const position = [isAtEnd && story.state.end, showsSkipped ? skipped : (commands ?? since), isLeaping && story.state.fastForward];
+  const position = [
+    isAtEnd && story.state.end,
+    showsSkipped ? skipped : (commands ?? comingCommands ?? since),
+    isLeaping && story.state.fastForward,
+  ];
   const remarks = position.filter(Boolean).join(' · ');
   return (
     <>
       <p className={styles.scene} data-sentence={showsSkipped}>
         {where}
         {where && remarks && ' · '}
-        {commands === undefined || showsSkipped ? remarks : <span className={styles.commands}>{remarks}</span>}
+        {(commands ?? comingCommands) === undefined || showsSkipped ? remarks : <span className={styles.commands}>{remarks}</span>}
         <SceneCountdown hasLabel />
       </p>
       <h2

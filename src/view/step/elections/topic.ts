@@ -6,8 +6,8 @@ import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { isTraced } from '../programs/trace.ts';
 import type { StepGroup, Topic } from '../topic.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
+import { failedCandidacies } from './failed-election.ts';
 import { electionMarks } from './marks.ts';
-import { failedCandidates } from './rivals.ts';
 import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
 import { narrateVoteAnswer, narrateVoteRequest } from './votes.ts';
 
@@ -44,7 +44,7 @@ export const ELECTIONS: Topic = {
 };
 
 function candidatesSummary({ run, headline, ids, last: { term, frame } }: StepGroup): string | undefined {
-  if (failedCandidates(run, term - 1, frame).length > 0) return headline.nextTerm(ids, term);
+  if (failedCandidacies(run, term - 1, frame).length > 0) return headline.nextTerm(ids, term);
   return ids.length > 1 ? headline.candidate(ids) : undefined;
 }
 

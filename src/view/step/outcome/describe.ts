@@ -91,7 +91,7 @@ export function describeOutcome(
 }
 
 /** True if the request is still open because of the present state. Any other failed request has a reason of its own. */
-export function blocks(state: SettledState, request: RequestFate, frame: Frame): boolean {
+function blocks(state: SettledState, request: RequestFate, frame: Frame): boolean {
   const isOpen = ['open', 'unanswered'].includes(statusOf(request, frame));
   if (!isOpen || state.type === 'behind' || state.type === 'joint') return false;
   if (request.kind.type === 'read') return state.type !== 'extra-entry' && 'leader' in state && state.leader.id === request.node;

@@ -10,7 +10,7 @@ import { majorityRepair } from './repair.ts';
 export function leaderlessOutcome(frame: Frame, setup: ClusterSetup): SettledState {
   const conf = configurationOf(frame);
   const runs = (id: NodeId): boolean => isRunning(nodeOf(frame.nodes, id));
-  const mayWin = (node: NodeView): boolean => isVoter(node.conf, node.id) && isMajority(node, reachedVoters(frame, setup, node));
+  const mayWin = (node: NodeView): boolean => isVoter(node.conf, node.id) && reachesMajority(frame, setup, node);
   // The counts below assume one configuration.
   const hasOneConf = frame.nodes.filter(isRunning).every((node) => isSameConf(node.conf, conf) || node.conf.voters.length === 0);
   if (frame.nodes.some(mayWin) || !hasOneConf) return { type: 'no-leader', nodes: [] };
@@ -26,7 +26,7 @@ export function failedElection(frame: Frame, setup: ClusterSetup): SettledState 
   const current = frame.nodes.filter((node) => node.term === term);
   if (current.some(({ lead, state }) => lead !== 0 || state === 'StateLeader')) return undefined;
   const candidates = current.filter(({ id, vote }) => vote === id);
-  const connected = candidates.filter((node) => isMajority(node, reachedVoters(frame, setup, node)));
+  const connected = candidates.filter((node) => reachesMajority(frame, setup, node));
   const votersOf = ({ id }: NodeView): readonly NodeView[] => current.filter(({ vote }) => vote === id);
   const [first] = connected;
   if (first === undefined || candidates.some((node) => isMajority(node, votersOf(node)))) return undefined;
@@ -56,6 +56,11 @@ function acceptsLog(voter: NodeView, candidate: NodeView): boolean {
   const theirs = lastIdOf(candidate.log);
   const own = lastIdOf(voter.log);
   return RULES.isUpToDate(theirs.term, theirs.index, own.term, own.index);
+}
+
+/** True if the node can exchange vote requests and votes with a majority. */
+export function reachesMajority(frame: Frame, setup: ClusterSetup, node: NodeView): boolean {
+  return isMajority(node, reachedVoters(frame, setup, node));
 }
 
 function reachedVoters(frame: Frame, setup: ClusterSetup, node: NodeView): readonly NodeView[] {

@@ -2,7 +2,7 @@
  * The headline of an outcome. It prefers the consequences of the latest command: a violation, then a request that was lost or cannot
  * finish, then a change of leader. If nothing changed, it says what survived. After a repair, it says whether the node has caught up.
  */
-import type { EntryId } from '#raft';
+import type { EntryId, NodeId } from '#raft';
 import { type CommandType, type Frame, type FrameNumber, leaderOf } from '#sim';
 import { isRunning } from '../../network/channels.ts';
 import { type Leadership, lastChangeOf, type RequestFate, type Summary } from '../../summary/facts.ts';
@@ -29,6 +29,10 @@ export interface Headline {
   readonly request?: RequestFate | undefined;
   /** It says that the client of a committed write got no response. */
   readonly lacksResponse?: boolean;
+  /** It names these nodes as not being members yet. */
+  readonly newcomers?: readonly NodeId[];
+  /** It says that the leader has stayed, and that these nodes, if any, did not win. */
+  readonly rivals?: readonly NodeId[];
 }
 
 interface Scope {
@@ -184,14 +188,14 @@ function survival(scope: Scope): Headline {
   if (returned !== undefined) return { text: words.sentence([leader, returned]) };
   const { event } = scope.run.frame(since);
   const newcomers = event.type === 'command' && event.command.type === 'add-machine' ? newcomersOf(frame) : [];
-  if (newcomers.length > 0) return { text: words.sentence([words.notMembers(newcomers)]) };
+  if (newcomers.length > 0) return { text: words.sentence([words.notMembers(newcomers)]), newcomers };
   if (summary.steady?.acknowledged) return { text: words.withWrites(leader, steadyCount(summary.steady, frame, text)) };
   const winners = summary.leaders.filter((each) => each.frame >= since).map(({ node }) => node);
   const rivals = summary.campaigns
     .filter((campaign) => campaign.frame >= since && campaign.node !== leadership.node && !winners.includes(campaign.node))
     .map(({ node }) => node);
-  if (rivals.length > 0 && summary.commands.length > 0) return { text: words.sentence([leader, words.notElected(rivals)]) };
-  return { text: words.sentence([leader]) };
+  if (rivals.length > 0 && summary.commands.length > 0) return { text: words.sentence([leader, words.notElected(rivals)]), rivals };
+  return { text: words.sentence([leader]), rivals: [] };
 }
 
 function hasLeader({ nodes }: Frame): boolean {

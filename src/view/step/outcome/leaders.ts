@@ -43,6 +43,12 @@ export function clusterOf(frame: Frame, setup: ClusterSetup, leader: NodeView): 
   return { frame, setup, leader, members, connected, reached, isFlowing: hasFlowingWrites(frame) && decides(reached) };
 }
 
+/** Counts the voters that can acknowledge the leader's entries. A working link is not enough, because a voter of a later term rejects them. */
+export function acknowledgersOf(frame: Frame, setup: ClusterSetup, leader: NodeView): readonly Half[] {
+  const followers = clusterOf(frame, setup, leader).connected.filter(({ term }) => term <= leader.term);
+  return halvesOf(leader.conf, (id) => idsOf(followers).includes(id));
+}
+
 /** Returns true if the run has committed the entry, whether or not any node still knows that. */
 export type CommitTest = (entry: EntryId) => boolean;
 
@@ -54,10 +60,25 @@ export function leaderOutcome(frame: Frame, setup: ClusterSetup, leaders: readon
   const problem = staleLeader(clusterOf(frame, setup, leaders.at(-1) as NodeView)) ?? uncommittedEntry(cluster, isCommitted);
   if (problem !== undefined) return problem;
   if (!idsOf(members).includes(leader.id)) return { type: 'leader-removed', leader, nodes };
-  if (!decides(reached)) return { type: 'leader-alone', leader, reached, nodes, remedy: majorityRepair(frame, setup, leader.conf) };
+  if (!decides(reached)) {
+    const remedy = majorityRepair(frame, setup, leader.conf);
+    return { type: 'leader-alone', leader, reached: acknowledgersOf(frame, setup, leader), nodes, remedy };
+  }
   if (leader.conf.votersOutgoing.length > 0 && !leader.conf.autoLeave) return { type: 'joint', leader, nodes };
+  return extraEntry(cluster) ?? servingLeader(cluster);
+}
+
+/** Returns the outcome of a leader that reaches a majority and has committed its log, whatever else holds. */
+export function servingOutcome(frame: Frame, setup: ClusterSetup, leader: NodeView): SettledState {
+  return servingLeader(clusterOf(frame, setup, leader));
+}
+
+function servingLeader(cluster: Cluster): SettledState {
+  const { frame, setup, leader } = cluster;
   const stays = followsRaft(setup) && frame.manual === undefined && leaderForecast(frame, setup, leader) === 'can-commit';
-  return extraEntry(cluster) ?? laggingFollowers(cluster) ?? { type: 'healthy', leader, reached, stays, nodes };
+  return (
+    laggingFollowers(cluster) ?? { type: 'healthy', leader, reached: acknowledgersOf(frame, setup, leader), stays, nodes: [leader.id] }
+  );
 }
 
 function staleLeader({ frame, setup, leader, members, reached }: Cluster): SettledState | undefined {

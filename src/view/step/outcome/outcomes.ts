@@ -3,6 +3,7 @@
 import { commitAt } from '../../summary/summary.ts';
 import { consequenceAt } from '../manual/consequence.ts';
 import { sceneSubject } from '../scenes/findings.ts';
+import { announcementAt } from '../scenes/first-commands.ts';
 import { toldOutcomeAt } from '../scenes/scene-outcome.ts';
 import { lostWriteOf } from './headline.ts';
 import { standingOutcomeStep } from './outcome-at.ts';
@@ -19,6 +20,7 @@ export const OUTCOMES = {
   lostWrite: lostWriteOf,
   commitAt,
   consequenceAt,
+  announcementAt,
 };
 
 export type Outcomes = typeof OUTCOMES;

@@ -65,7 +65,8 @@ export function requestClause(fate: RequestFate, frame: Frame, text: Catalogue):
   if (kind.type === 'transfer') return words.transfer[status === 'done' || status === 'open' ? status : 'failed'](name);
   if (kind.type === 'read') {
     if (answered?.result.ok) return words.returned(name, returnedValue(fate), status === 'stale');
-    return status === 'refused' ? words.refused(name) : words.unanswered(name);
+    if (status === 'refused') return words.refused(name);
+    return status === 'open' ? words.waiting(name) : words.unanswered(name);
   }
   if (status === 'discarded' || status === 'refused' || status === 'mismatch' || status === 'unconfirmed') return words[status](name);
   if (fate.committed !== undefined) return words.committed(name);

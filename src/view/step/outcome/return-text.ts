@@ -6,6 +6,11 @@ import type { Catalogue } from '../../text/catalogue.ts';
 /** The most telling first. */
 const CATCH_UPS: readonly CatchUp[] = ['behind', 'snapshot', 'entries'];
 
+/** Returns the way of catching up that the first of `returnClauses` is about. */
+export function mainCatchUp({ returns }: Summary): CatchUp | undefined {
+  return CATCH_UPS.find((catchUp) => returns.some((each) => each.catchUp === catchUp));
+}
+
 /** Returns a clause for each way in which nodes have caught up. After a violation, no entry can be relied on as committed. */
 export function returnClauses({ returns, violations }: Summary, { summary: words }: Catalogue): readonly string[] {
   if (violations.length > 0) return [];

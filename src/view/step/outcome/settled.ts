@@ -24,7 +24,7 @@ import { WRITES_UNDER_WAY } from '../../summary/returns.ts';
 import { commitAt } from '../../summary/summary.ts';
 import type { NarratedRun } from '../run.ts';
 import { failedElection, leaderlessOutcome } from './elections.ts';
-import { clusterOf, leaderOutcome } from './leaders.ts';
+import { type CommitTest, clusterOf, leaderOutcome } from './leaders.ts';
 import { hasFlowingWrites, type SettledState } from './outcome.ts';
 
 /** Where the state does not prove that a run has settled, it must have stood still for this many of its longest election timeouts. */
@@ -71,7 +71,11 @@ function timedOutcome(run: NarratedRun, frame: Frame): SettledState | undefined 
 export function stateOutcome(run: NarratedRun, frame: Frame): SettledState {
   const leaders = leadersOf(frame).filter(isRunning);
   if (leaders.length === 0) return leaderlessOutcome(frame, run.setup());
-  return leaderOutcome(frame, run.setup(), leaders, ({ index, term }) => commitAt(run, index, frame.number)?.term === term);
+  return leaderOutcome(frame, run.setup(), leaders, commitTestAt(run, frame));
+}
+
+export function commitTestAt(run: NarratedRun, { number }: Frame): CommitTest {
+  return ({ index, term }) => commitAt(run, index, number)?.term === term;
 }
 
 /** True when a vote is counted, and no request or granted vote is still on its way. */

@@ -1,5 +1,5 @@
 /** Finds out whether a follower got an entry only at a later attempt. */
-import type { Message } from '#raft';
+import type { EntryId, Message } from '#raft';
 import { entryAt, type Frame, type Happening, nodeOf } from '#sim';
 import type { NarratedRun } from '../run.ts';
 
@@ -15,24 +15,25 @@ export interface Resend {
 /** The search goes back at most this many steps, because it runs while playback draws. */
 const SEARCHED_STEPS = 400;
 
+export function carriesEntry({ type, entries }: Message, { index, term }: EntryId): boolean {
+  return type === 'MsgApp' && entries.some((entry) => entry.index === index && entry.term === term);
+}
+
 /** Takes the event in which a follower has stored an entry. Returns undefined if the first attempt succeeded, as far as the search shows. */
 export function resendOf(run: NarratedRun, { frame, node, index }: Happening): Resend | undefined {
   const log = nodeOf(run.frame(frame).nodes, node)?.log;
   const term = log && entryAt(log, index)?.term;
-  const carriesEntry = ({ type, to, entries }: Message): boolean =>
-    type === 'MsgApp' && to === node && entries.some((entry) => entry.index === index && entry.term === term);
+  const isCopy = (message: Message): boolean => message.to === node && carriesEntry(message, { index, term: term ?? 0 });
   const recent = Array.from({ length: Math.min(frame, SEARCHED_STEPS) }, (_, age) => run.frame(frame - age));
   const lackedEntry = ({ number }: Frame): boolean => {
     const before = nodeOf(run.frame(number - 1).nodes, node);
     return before !== undefined && entryAt(before.log, index)?.term !== term;
   };
   const arrival = recent.find(lackedEntry)?.event;
-  if (arrival?.type !== 'deliver' || !carriesEntry(arrival.flight.message)) return undefined;
+  if (arrival?.type !== 'deliver' || !isCopy(arrival.flight.message)) return undefined;
   const { message: request, sentIn } = arrival.flight;
   const wasLost = recent.some(({ flights }) =>
-    flights.some(
-      (each) => each.status === 'lost' && each.sentIn < sentIn && each.message.from === request.from && carriesEntry(each.message),
-    ),
+    flights.some((each) => each.status === 'lost' && each.sentIn < sentIn && each.message.from === request.from && isCopy(each.message)),
   );
   const cause = run.frame(sentIn).event;
   const reply = cause.type === 'deliver' ? cause.flight.message : undefined;

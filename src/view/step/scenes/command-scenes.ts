@@ -1,5 +1,5 @@
 /** Divides a run into scenes, each of which is one or more of the user's commands together with what followed. */
-import { type Command, type CommandType, type EventKind, type FrameNumber, type KeyEvents, lastAtMost, paceOf } from '#sim';
+import { type Command, type CommandType, type EventKind, type Frame, type FrameNumber, type KeyEvents, lastAtMost, paceOf } from '#sim';
 import { hasOutcomes } from '../outcome/outcome.ts';
 import { isFinalOutcome } from '../outcome/outcome-at.ts';
 import { TIMEOUTS_WITHOUT_OUTCOME } from '../outcome/search.ts';
@@ -28,7 +28,7 @@ interface SceneRecord extends CommandScene {
   candidate: FrameNumber;
 }
 
-/** After one of these events, the next command begins a new scene. */
+/** After one of these events, or after a read has been answered, the next command begins a new scene. */
 const RESULTS: ReadonlySet<EventKind | undefined> = new Set(['win', 'commit', 'term-commit', 'repair', 'violation'] as const);
 /** In manual mode, these commands stand for the passing of time. */
 const DELIVERIES: ReadonlySet<CommandType> = new Set(['deliver', 'deliver-all', 'release'] as const);
@@ -91,7 +91,8 @@ export class CommandScenes {
       const command = this.#commands.get(this.#read);
       if (command !== undefined) this.#addCommand({ frame: this.#read, command });
       const scene = this.#scenes.at(-1);
-      if (scene === undefined || !RESULTS.has(events?.at(this.#read)?.kind)) continue;
+      if (scene === undefined || events === undefined) continue;
+      if (!RESULTS.has(events.at(this.#read)?.kind) && !answersRead(this.#run.frame(this.#read))) continue;
       scene.hasResult = true;
       scene.candidate = this.#read;
     }
@@ -145,6 +146,11 @@ export class CommandScenes {
   #timeSinceCommand(scene: CommandScene, step: FrameNumber): number {
     return this.#run.frame(step).time - this.#run.frame(lastCommandOf(scene)).time;
   }
+}
+
+/** raftexample answers a read in the event of its request. */
+function answersRead({ facts, http, number }: Frame): boolean {
+  return facts.some(({ type }) => type === 'ReadServed') || (http?.frame === number && http.method === 'GET');
 }
 
 function lastCommandOf({ commands, start }: CommandScene): FrameNumber {

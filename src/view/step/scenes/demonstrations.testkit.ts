@@ -53,7 +53,7 @@ export function withScenes(settling) {
   return { ...settling.run, ownCommands: { after: 0, acts: () => acts, head: () => settling.world.head.number } };
 }
 
-/** A move takes the latest frame, and returns the commands to give. The run settles after each move. */
+/** The run settles after each move. A part of a move is a time to wait, or a function from the latest frame to commands. */
 export function demonstrate(options, ...moves) {
   const settling = new SettlingRun({ firstTimeouts: [290, 280, 150, 270, 260].slice(0, options.voters), ...options }, 11);
   settling.settle();
@@ -105,11 +105,13 @@ const ALL = [1, 2, 3, 4, 5];
 const PAPER = { algorithm: 'paper' };
 /** Shorter than any election timeout, but long enough for a request to be answered. */
 const MOMENT = 30_000;
+/** From the start of a round of heartbeats until all of them have arrived. */
+const QUIET = 15_000;
 
 /** Node 3 is the first leader. */
 const SCRIPTS = {
-  'power-failure': [{}, write(7), crash(...ALL), restart(...ALL)],
-  'power-failure-paper': [PAPER, write(7), crash(...ALL), restart(...ALL), write(8)],
+  'power-failure': [{}, write(7), [QUIET, crash(...ALL)], restart(...ALL)],
+  'power-failure-paper': [PAPER, write(7), [QUIET, crash(...ALL)], restart(...ALL), write(8)],
   'read-after-crash': [{}, crashLeader, read(), write(7), read(1)],
   'two-followers-crash': [{}, crash(1), write(7), crash(2), write(8), restart(1, 2)],
   'one-copy-dropped': [{}, [write(7), drop('MsgApp', 1)]],

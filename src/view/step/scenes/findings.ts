@@ -1,12 +1,15 @@
 /** Finds what is new in a scene of commands, without words. */
 import type { EntryId, NodeId } from '#raft';
-import { entryAt, type Frame, leaderOf } from '#sim';
+import { entryAt, type Frame, type FrameNumber, leaderOf, nodeOf } from '#sim';
+import { isRunning } from '../../network/channels.ts';
 import type { Leadership, RequestFate, Summary } from '../../summary/facts.ts';
-import { summarize } from '../../summary/summary.ts';
+import { leadersUpTo, summarize } from '../../summary/summary.ts';
 import { isDoomed } from '../outcome/describe.ts';
 import { currentLeadership, hasTakenEffect, withoutRepeatedChanges } from '../outcome/headline.ts';
-import type { Outcome } from '../outcome/outcome.ts';
+import { leaderOutcome, servingOutcome } from '../outcome/leaders.ts';
+import type { Outcome, SettledState } from '../outcome/outcome.ts';
 import { hasSucceeded, keepsCommits, type RequestStatus, statusOf } from '../outcome/request-text.ts';
+import { commitTestAt } from '../outcome/settled.ts';
 import type { NarratedRun } from '../run.ts';
 import type { Subject } from '../topic.ts';
 
@@ -19,13 +22,18 @@ export interface RequestGroup {
 
 export interface Findings {
   readonly summary: Summary;
+  /** The outcome's state, without a stale leader or a joint configuration that an earlier scene has told. */
+  readonly state: SettledState | undefined;
   /** The most important first. */
   readonly groups: readonly RequestGroup[];
   /** The present leader, if it has won in this scene. */
   readonly winner: Leadership | undefined;
   /** The last leader that has stepped down in this scene, and does not lead again. */
   readonly deposed: Leadership | undefined;
-  /** The last write that the winner's predecessor committed before this scene, unless the scene has requests to report. */
+  /**
+   * The last write that the winner's predecessor committed, or after a power failure the last write of all. It is undefined if the scene
+   * has requests to report.
+   */
   readonly survivor: RequestFate | undefined;
 }
 
@@ -55,7 +63,26 @@ function find(run: NarratedRun, outcome: Outcome): Findings {
     summary.requests.filter((fate) => isNews(fate, from)),
   );
   const survivor = winner !== undefined && groups.length === 0 ? survivorOf(run, summary, winner) : undefined;
-  return { summary, groups, winner, deposed: summary.leaders.findLast(hasSteppedDown), survivor };
+  return {
+    summary,
+    state: newsworthyState(run, outcome, winner),
+    groups,
+    winner,
+    deposed: summary.leaders.findLast(hasSteppedDown),
+    survivor,
+  };
+}
+
+function newsworthyState(run: NarratedRun, { from, to, state }: Outcome, winner: Leadership | undefined): SettledState | undefined {
+  const frame = run.frame(to);
+  const setup = run.setup();
+  const leader = leaderOf(frame);
+  if (state === undefined || winner !== undefined || !isRunning(leader)) return state;
+  const isSuccessor = state.type === 'stale-leader' && leader.term > state.leader.term;
+  const own = isSuccessor ? leaderOutcome(frame, setup, [leader], commitTestAt(run, frame)) : state;
+  const isLeftBehind = isSuccessor && own.type === 'extra-entry';
+  const wasJoint = own.type === 'joint' && (nodeOf(run.frame(from).nodes, leader.id)?.conf.votersOutgoing.length ?? 0) > 0;
+  return isLeftBehind || wasJoint ? servingOutcome(frame, setup, leader) : own;
 }
 
 /** The response to a write whose commit an earlier scene has told is no news, and neither is a client that gives up. */
@@ -70,7 +97,7 @@ function groupsOf(run: NarratedRun, { to, state }: Outcome, requests: readonly R
   const groups = new Map<string, RequestGroup>();
   for (const fate of requests) {
     let status: RequestGroup['status'] = statusOf(fate, frame);
-    if (status === 'open' && state !== undefined && isDoomed(fate, frame, run.setup())) status = 'doomed';
+    if (status === 'open' && fate.kind.type !== 'read' && isDoomed(fate, frame, run.setup())) status = 'doomed';
     // The response may be about to follow.
     if (status === 'unconfirmed' && state === undefined && fate.isAwaited) status = 'done';
     const key = fate.kind.type === 'write' && status !== 'mismatch' ? status : `${fate.frame}`;
@@ -79,13 +106,34 @@ function groupsOf(run: NarratedRun, { to, state }: Outcome, requests: readonly R
   return [...groups.values()].sort((a, b) => IMPORTANCE.indexOf(a.status) - IMPORTANCE.indexOf(b.status));
 }
 
-function survivorOf(run: NarratedRun, { to, leaders, steady }: Summary, winner: Leadership): RequestFate | undefined {
+function survivorOf(run: NarratedRun, { to, steady }: Summary, winner: Leadership): RequestFate | undefined {
   const frame = run.frame(to);
-  const predecessor = leaders.findLast(({ term }) => term < winner.term);
-  if (predecessor === undefined || predecessor.node === winner.node || steady?.acknowledged || !keepsCommits(frame)) return undefined;
-  const isOfPredecessor = (fate: RequestFate): boolean =>
-    hasTakenEffect(fate) && hasSucceeded(statusOf(fate, frame)) && (fate.committed?.frame ?? 0) > predecessor.frame;
-  return summarize(run, predecessor.frame, to).requests.findLast(isOfPredecessor);
+  const predecessor = predecessorOf(run, to, winner);
+  if (predecessor === undefined || steady?.acknowledged || !keepsCommits(frame)) return undefined;
+  const followsPowerFailure = hasEveryNodeCrashedSince(run, predecessor.frame, to);
+  if (predecessor.node === winner.node && !followsPowerFailure) return undefined;
+  const since = followsPowerFailure ? 0 : predecessor.frame;
+  const hasSurvived = (fate: RequestFate): boolean =>
+    hasTakenEffect(fate) && hasSucceeded(statusOf(fate, frame)) && (fate.committed?.frame ?? 0) > since;
+  return summarize(run, since, to).requests.findLast(hasSurvived);
+}
+
+/** Returns the last leader of an earlier term, even if an earlier scene has told its end. */
+export function predecessorOf(run: NarratedRun, to: FrameNumber, winner: Leadership): Leadership | undefined {
+  return leadersUpTo(run, to).findLast(({ term }) => term < winner.term);
+}
+
+export function hasEveryNodeCrashedSince(run: NarratedRun, since: FrameNumber, to: FrameNumber): boolean {
+  const earlier = run.frame(since).nodes;
+  return run
+    .frame(to)
+    .nodes.every(({ id, health, incarnation }) => health === 'down' || incarnation > (nodeOf(earlier, id)?.incarnation ?? 1));
+}
+
+/** True if a leader of a later term than the request's entry has committed it. */
+export function isInherited(run: NarratedRun, { entry, committed }: RequestFate): boolean {
+  if (entry === undefined || committed === undefined) return false;
+  return entry.term < (nodeOf(run.frame(committed.frame).nodes, committed.node)?.term ?? 0);
 }
 
 export interface SceneSubject extends Pick<Subject, 'nodes' | 'entries'> {
@@ -96,19 +144,19 @@ export interface SceneSubject extends Pick<Subject, 'nodes' | 'entries'> {
 export function sceneSubject(run: NarratedRun, outcome: Outcome): SceneSubject | undefined {
   const frame = run.frame(outcome.to);
   if (outcome.scene === undefined || frame.violations.length > 0) return undefined;
-  const { summary, groups, winner, deposed, survivor } = findingsOf(run, outcome);
+  const { summary, state, groups, winner, deposed, survivor } = findingsOf(run, outcome);
   const request = groups[0]?.latest ?? survivor;
   const entry = request?.entry;
   const named = (winner ?? deposed ?? request?.committed ?? request?.appended ?? request)?.node;
   const candidates: readonly (readonly NodeId[])[] = [
     named === undefined ? [] : [named],
     summary.returns.map(({ node }) => node),
-    outcome.state?.nodes ?? [leaderOf(frame)?.id ?? []].flat(),
+    state?.nodes ?? [leaderOf(frame)?.id ?? []].flat(),
   ];
   const isAboutState = named === undefined && summary.returns.length === 0;
   return {
     nodes: candidates.find(({ length }) => length > 0) ?? [],
-    entries: isAboutState ? (outcome.state?.entries ?? []) : copiesOf(frame, entry),
+    entries: isAboutState ? (state?.entries ?? []) : copiesOf(frame, entry),
     lostWrite: request?.discarded && entry,
   };
 }

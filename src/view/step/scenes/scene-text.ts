@@ -7,11 +7,12 @@ import { headlineOf, newLeaderClause } from '../outcome/headline.ts';
 import type { Outcome } from '../outcome/outcome.ts';
 import { outcomeStart } from '../outcome/outcome-at.ts';
 import { requestClause, requestName } from '../outcome/request-text.ts';
-import { returnClauses } from '../outcome/return-text.ts';
+import { mainCatchUp, returnClauses } from '../outcome/return-text.ts';
 import { stateParts } from '../outcome/state-text.ts';
 import type { NarratedRun } from '../run.ts';
-import { findingsOf, type RequestGroup } from './findings.ts';
-import { type SceneScope, sceneReason } from './scene-reason.ts';
+import { findingsOf, isInherited, type RequestGroup } from './findings.ts';
+import { type HeadlineSubject, sceneReason } from './reasons/scene-reason.ts';
+import type { SceneScope } from './reasons/scope.ts';
 
 /** The clauses that follow the headline. The summary has any others. */
 const MOST_FURTHER_CLAUSES = 3;
@@ -21,6 +22,13 @@ export interface SceneText {
   readonly furtherNews: string | undefined;
   readonly reason: string | undefined;
 }
+
+interface Clause {
+  readonly words: string;
+  readonly subject: HeadlineSubject;
+}
+
+const NO_SUBJECT: HeadlineSubject = { type: 'none' };
 
 /** Like `describeOutcome`, but the outcome of a scene tells only what is new in it. */
 export function describeToldOutcome(run: NarratedRun, outcome: Outcome, catalogue: Catalogue): OutcomeText {
@@ -54,20 +62,41 @@ export function sceneText(run: NarratedRun, outcome: Outcome, text: Catalogue): 
     const { headline, gist } = describeViolation(run, outcome, text);
     return { headline: headline.text, furtherNews: undefined, reason: gist?.text.text };
   }
-  const scope = { ...findingsOf(run, outcome), ...outcome, run, frame, text };
-  const { summary, state, groups } = scope;
-  const sentence = text.summary.headline.sentence;
+  const scope = { ...outcome, ...findingsOf(run, outcome), run, frame, text };
+  const { state, groups } = scope;
+  const { sentence } = text.summary.headline;
   const [main, further] = clausesOf(scope);
   const isLeaderless = state !== undefined && !('leader' in state);
-  const ofEvents = main.length > 0 ? sentence(main) : headlineOf(run, { ...summary, requests: [] }, state, text).text;
-  const namesState = ofEvents === undefined || (isLeaderless && groups.length === 0);
-  const ofState = stateHeadline(scope);
+  const ofState: Clause = { words: stateHeadline(scope), subject: { type: 'state' } };
+  const ofEvents = isLeaderless && groups.length === 0 ? undefined : eventHeadline(scope, main);
+  const { words, subject } = ofEvents ?? ofState;
   const news = further.slice(0, MOST_FURTHER_CLAUSES).map((clause) => sentence([clause]));
   return {
-    headline: namesState ? ofState : ofEvents,
-    furtherNews: sentences({ text }, ...news, isLeaderless && !namesState ? ofState : undefined),
-    reason: sceneReason(scope, namesState),
+    headline: words,
+    furtherNews: sentences({ text }, ...news, isLeaderless && ofEvents !== undefined ? ofState.words : undefined),
+    reason: sceneReason(scope, subject),
   };
+}
+
+/** Returns undefined if the headline of the settled state says what matters. */
+function eventHeadline(scope: SceneScope, clauses: readonly Clause[]): Clause | undefined {
+  const { run, summary, state, text } = scope;
+  const [mainClause] = clauses.toSorted((a, b) => rankOf(run, a.subject) - rankOf(run, b.subject));
+  if (mainClause !== undefined) return { ...mainClause, words: text.summary.headline.sentence(clauses.map(({ words }) => words)) };
+  const { text: words, newcomers = [], rivals } = headlineOf(run, { ...summary, requests: [] }, state, text);
+  if (words === undefined) return undefined;
+  const newcomer = newcomers.at(-1);
+  if (newcomer !== undefined) return { words, subject: { type: 'newcomer', node: newcomer } };
+  return { words, subject: rivals === undefined ? { type: 'state' } : { type: 'leader', rivals } };
+}
+
+/** Of two clauses, the reason explains the one with the lower rank, or else the first. */
+function rankOf(run: NarratedRun, subject: HeadlineSubject): number {
+  if (subject.type === 'takeover' || subject.type === 'step-down') return 2;
+  if (subject.type !== 'request') return 4;
+  const { status, latest } = subject.group;
+  if (status !== 'done' && status !== 'unconfirmed') return 0;
+  return status === 'unconfirmed' || isInherited(run, latest) ? 1 : 3;
 }
 
 function stateHeadline({ state, summary, frame, text }: SceneScope): string {
@@ -78,25 +107,35 @@ function stateHeadline({ state, summary, frame, text }: SceneScope): string {
   return stateParts(state, frame, text).headline;
 }
 
-/** Returns the clauses of the headline, and those for which it has no room. */
-function clausesOf(scope: SceneScope): readonly [main: readonly string[], further: readonly string[]] {
-  const { summary, groups, winner, deposed, survivor, from, text } = scope;
+/** Returns the clauses of the headline, and the words of those for which it has no room. */
+function clausesOf(scope: SceneScope): readonly [main: readonly Clause[], further: readonly string[]] {
+  const { summary, groups, winner, survivor, text } = scope;
   const words = text.scenes.clause;
-  const leader = newLeaderClause(scope, from) ?? (deposed && words.steppedDown(deposed.node));
   const { acknowledged = 0, discarded = [] } = summary.steady ?? {};
   const news = [
-    leader,
-    ...groups.map((group) => groupClause(scope, group)),
-    survivor && text.summary.headline.survives(requestName(survivor, text)),
-    discarded.length > 0 ? words.steadyDiscarded(discarded.length) : undefined,
+    leaderClause(scope),
+    ...groups.map((group): Clause => ({ words: groupClause(scope, group), subject: { type: 'request', group } })),
+    survivor && { words: text.summary.headline.survives(requestName(survivor, text)), subject: NO_SUBJECT },
+    discarded.length > 0 ? { words: words.steadyDiscarded(discarded.length), subject: NO_SUBJECT } : undefined,
   ].filter((clause) => clause !== undefined);
   const [first, second] = news;
-  if (second !== undefined) return [news.slice(0, 2), news.slice(2)];
+  if (second !== undefined) return [news.slice(0, 2), news.slice(2).map((clause) => clause.words)];
   // It goes without saying that the new leader has caught up.
-  const returned = returnClauses({ ...summary, returns: summary.returns.filter(({ node }) => node !== winner?.node) }, text);
+  const others = { ...summary, returns: summary.returns.filter(({ node }) => node !== winner?.node) };
+  const returned = returnClauses(others, text);
   if (first !== undefined && winner === undefined) return [[first], returned];
-  const routine = returned[0] ?? (acknowledged > 0 ? words.steadyAcknowledged(acknowledged) : undefined);
+  const catchUp = mainCatchUp(others);
+  const ofReturn: Clause | undefined = catchUp && { words: returned[0] as string, subject: { type: 'catch-up', catchUp } };
+  const ofWrites: Clause = { words: words.steadyAcknowledged(acknowledged), subject: { type: 'steady-writes' } };
+  const routine = ofReturn ?? (acknowledged > 0 ? ofWrites : undefined);
   return [[first, routine].filter((clause) => clause !== undefined), []];
+}
+
+function leaderClause(scope: SceneScope): Clause | undefined {
+  const { winner, deposed, from, text } = scope;
+  const words = newLeaderClause(scope, from);
+  if (words !== undefined) return { words, subject: winner === undefined ? NO_SUBJECT : { type: 'takeover', leadership: winner } };
+  return deposed && { words: text.scenes.clause.steppedDown(deposed.node), subject: { type: 'step-down', leadership: deposed } };
 }
 
 function groupClause({ frame, text }: SceneScope, { status, requests, latest }: RequestGroup): string {

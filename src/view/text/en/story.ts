@@ -112,7 +112,7 @@ export const STORY_EN = {
       `To become the leader, a candidate needs the votes of a majority: ${quorum(needed, of, isEveryone)}.`,
     commit: (needed: number, of: number, isEveryone: boolean) =>
       `The leader commits its new entry once it knows that ${quorum(needed, of, isEveryone)} have stored it.`,
-    noOp: 'A no-op is an empty entry that a new leader appends. A majority has now stored it.',
+    noOp: 'A no-op is an empty entry that a new leader appends. A majority has now stored it, so it is committed.',
     readWaits: 'A leader serves a read only after a majority has confirmed that it still leads.',
     timers: 'Without a leader’s heartbeats, the followers’ election timers run down.',
     partition: 'Only a side with a majority of the voters can elect a leader or commit entries.',
@@ -122,11 +122,16 @@ export const STORY_EN = {
   },
   /** The sentences under the headlines of unusual events. */
   reason: {
-    noWinner: (ids: readonly NodeId[], term: Term): string =>
-      ids.length === 1
-        ? `${ref.Node(ids[0] ?? 0)} did not receive the votes of a majority in term ${term}.`
-        : `${nodes(ids, 'split', 'split')} the vote in term ${term}, and ${ids.length === 2 ? 'neither' : 'none'} received a majority.`,
-    outdatedLog: (node: NodeId): string => `${ref.Node(node)} cannot win, because a majority of the voters have a more up-to-date log.`,
+    splitVote: (ids: readonly NodeId[], term: Term): string =>
+      `${nodes(ids, 'split', 'split')} the vote in term ${term}, and ${ids.length === 2 ? 'neither' : 'none'} received a majority.`,
+    noMajority: (ids: readonly NodeId[], term: Term): string =>
+      `${nodes(ids, 'did', 'did')} not receive the votes of a majority in term ${term}.`,
+    droppedVote: (isRequest: boolean, term: Term): string =>
+      `A vote${isRequest ? ' request' : ''} was dropped, and no node won term ${term}.`,
+    outdatedLog: (node: NodeId, term: Term): string =>
+      `${ref.Node(node)} could not win term ${term}, because a majority of the voters had a more up-to-date log.`,
+    newerLog: (voter: NodeId, candidate: NodeId): string =>
+      `${ref.Node(voter)} has a more up-to-date log than ${ref.node(candidate)}, so it may not vote for it.`,
     unsaved: (node: NodeId, write: string, isOnItsWay: boolean): string =>
       `${ref.Node(node)} loses its copy of ${write}, which was not on disk yet.${isOnItsWay ? ' The copies that it sent are still in flight.' : ''}`,
     tooFewCopies: (node: NodeId, count: number, needed: number): string =>
@@ -155,6 +160,8 @@ export const STORY_EN = {
     write: 'Now write a value and watch it replicate.',
     heal: 'Some links are cut. Heal the network.',
     restart: (node: NodeId) => `${ref.Node(node)} is still down. Restart it.`,
+    healNext: 'Now try healing the network.',
+    restartNext: (node: NodeId) => `Now try restarting ${ref.node(node)}.`,
     course: 'Start the course',
     more: 'Try a lesson or a challenge, or inject another fault.',
   },

@@ -102,7 +102,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
       `候选人要成为领导者，需要多数派的选票：${of} 个${isEveryone ? '节点' : '投票成员'}中的 ${needed} 个。`,
     commit: (needed, of, isEveryone) =>
       `领导者得知 ${of} 个${isEveryone ? '节点' : '投票成员'}中有 ${needed} 个已存储新条目后，就会提交它。`,
-    noOp: 'no-op 是新领导者追加的空条目，现在多数派已经存储了它。',
+    noOp: 'no-op 是新领导者追加的空条目，现在多数派已经存储了它，因此它已提交。',
     readWaits: '多数派确认它仍是领导者之后，领导者才会响应读请求。',
     timers: '收不到领导者的心跳，跟随者的选举计时器就会逐渐走完。',
     partition: '只有拥有多数投票成员的一侧才能选出领导者或提交条目。',
@@ -111,9 +111,11 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     conflict: '跟随者的日志与领导者的日志冲突时，以领导者的条目为准。',
   },
   reason: {
-    noWinner: (ids, term) =>
-      ids.length === 1 ? `${nodes(ids)}在任期 ${term} 没有收到多数派的选票。` : `${nodes(ids)}瓜分了任期 ${term} 的选票，都没有获得多数。`,
-    outdatedLog: (node) => `${ref.node(node)} 无法当选，因为多数投票成员的日志比它的更新。`,
+    splitVote: (ids, term) => `${nodes(ids)}瓜分了任期 ${term} 的选票，都没有获得多数。`,
+    noMajority: (ids, term) => `${nodes(ids)}在任期 ${term} 没有收到多数派的选票。`,
+    droppedVote: (isRequest, term) => `${isRequest ? '一条投票请求' : '一张选票'}被丢弃，任期 ${term} 没有节点当选。`,
+    outdatedLog: (node, term) => `${ref.node(node)} 没能赢得任期 ${term}，因为当时多数投票成员的日志比它的更新。`,
+    newerLog: (voter, candidate) => `${ref.node(voter)} 的日志比${ref.node(candidate)} 的更新，因此不能投票给它。`,
     unsaved: (node, write, isOnItsWay) =>
       `${ref.node(node)} 上的 ${write} 尚未写入磁盘，因此丢失。${isOnItsWay ? '它已发出的副本仍在途中。' : ''}`,
     tooFewCopies: (node, count, needed) => `到目前为止，${ref.node(node)} 只知道该条目有 ${count} 个副本，而提交需要 ${needed} 个。`,
@@ -137,6 +139,8 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     write: '现在写入一个值，观察日志复制。',
     heal: '部分链路已切断。请恢复网络。',
     restart: (node) => `${ref.node(node)} 仍处于宕机状态，请重启它。`,
+    healNext: '现在试着恢复网络。',
+    restartNext: (node) => `现在试着重启${ref.node(node)}。`,
     course: '开始学习课程',
     more: '试试课程或挑战，或注入其他故障。',
   },

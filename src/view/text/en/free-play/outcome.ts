@@ -17,10 +17,10 @@ export const share = (halves: readonly Half[]): string => {
   const [incoming, outgoing] = halves.map(({ have, voters }) => `${have.length} of ${voters.length}`);
   return outgoing === undefined ? `${incoming} voters` : `${incoming} new and ${outgoing} old voters`;
 };
-const majority = (halves: readonly Half[]): string =>
+export const majority = (halves: readonly Half[]): string =>
   halves.length > 1 ? 'each needs a majority' : `a majority is ${halves[0]?.needed ?? 0}`;
 /** A leader counts itself only in a configuration in which it is a voter. */
-export function ownCopy(halves: readonly Half[], leader: NodeId): string {
+function ownCopy(halves: readonly Half[], leader: NodeId): string {
   const counts = halves.map(({ voters }) => voters.includes(leader));
   if (!counts.includes(true)) return '';
   if (!counts.includes(false)) return ', counting itself';

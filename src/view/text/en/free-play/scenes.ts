@@ -1,12 +1,40 @@
 /** English: the scenes that the user's commands make, and their list. */
 import type { NodeId, Term } from '#raft';
 import type { Half } from '#sim';
+import type { Absence } from '../../../step/scenes/reasons/absent-voters.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
-import { capitalized, list, ownCopy, share, verb } from './outcome.ts';
+import { capitalized, list, majority, share, verb } from './outcome.ts';
+import { opening } from './summary.ts';
 
 const lowered = (label: string): string => label.replace(/^[A-Z](?=[a-z]* )/, (first) => first.toLowerCase());
 const wereCounted = (count: number, noun: string): string => (count === 1 ? `1 ${noun} was` : `${count} ${noun}s were`);
+
+const copiesFor = (ids: readonly NodeId[], name: string | undefined): string =>
+  `The ${verb(ids, 'copy', 'copies')}${name === undefined ? '' : ` of ${name}`} for ${some(ids)} ${verb(ids, 'was', 'were')}`;
+
+const ABSENT: Readonly<Record<Absence['cause'], (ids: readonly NodeId[], leader: NodeId) => string>> = {
+  down: (ids) => `${some(ids)} ${verb(ids, 'is', 'are')} down`,
+  stopped: (ids) => `${some(ids)} ${verb(ids, 'has', 'have')} stopped`,
+  paused: (ids) => `${some(ids)} ${verb(ids, 'is', 'are')} paused`,
+  cut: (ids, leader) => `${some(ids)} ${verb(ids, 'is', 'are')} cut off from ${ref.node(leader)}`,
+  'faulty-link': (ids, leader) => `${some(ids)} ${verb(ids, 'has a faulty link', 'have faulty links')} to ${ref.node(leader)}`,
+  'later-term': (ids) => `${some(ids)} ${verb(ids, 'is', 'are')} in a later term`,
+};
+const WAS_ABSENT: Partial<Record<Absence['cause'], string>> = { down: 'down', paused: 'paused', cut: 'cut off' };
+
+function absent(absences: readonly Absence[], leader: NodeId): string {
+  const clauses = absences.map(({ cause, nodes }) => ABSENT[cause](nodes, leader));
+  const last = clauses.pop();
+  return `${opening(clauses.length === 0 ? `${last}` : `${clauses.join(', ')}, and ${last}`)}.`;
+}
+
+function notNeeded(absences: readonly Absence[]): string {
+  const ids = absences.flatMap(({ nodes }) => nodes).sort((a, b) => a - b);
+  const [first, second] = absences;
+  const cause = first && second === undefined ? WAS_ABSENT[first.cause] : undefined;
+  return `The leader did not need ${some(ids)}, which ${verb(ids, 'was', 'were')} ${cause ?? 'unavailable'}.`;
+}
 
 export const SCENES_EN = {
   command: {
@@ -41,7 +69,26 @@ export const SCENES_EN = {
   },
   reason: {
     interrupted: 'The next command came before the outcome was certain.',
-    committed: (node: NodeId, name: string): string => `${ref.Node(node)} committed ${name} once a majority had stored it.`,
+    /** `ids` is empty unless it matters which nodes made the majority. */
+    committed: (node: NodeId, name: string, ids: readonly NodeId[]): string =>
+      `${ref.Node(node)} committed ${name} once a majority${ids.length === 0 ? '' : `, ${some(ids)},`} had stored it.`,
+    resentCopies: (ids: readonly NodeId[], wereDropped: boolean, name: string | undefined): string =>
+      `${copiesFor(ids, name)} ${wereDropped ? 'dropped' : 'lost'} and sent again.`,
+    lostCopies: (ids: readonly NodeId[], wereDropped: boolean): string =>
+      `${copiesFor(ids, undefined)} ${wereDropped ? 'dropped' : 'lost'}.`,
+    droppedReplies: (ids: readonly NodeId[]): string =>
+      `${verb(ids, 'An acknowledgement', 'Acknowledgements')} from ${some(ids)} ${verb(ids, 'was', 'were')} dropped.`,
+    notNeeded,
+    absent,
+    crashedFirst: (node: NodeId, name: string): string => `${ref.Node(node)} crashed before it could answer the client that sent ${name}.`,
+    noResponse: (name: string): string => `The client that sent ${name} got no response.`,
+    clientWaits: (name: string): string => `The client that sent ${name} is still waiting.`,
+    copies: (name: string, halves: readonly Half[]): string => `${opening(name)} is on ${share(halves)}; ${majority(halves)}.`,
+    unacknowledged: (node: NodeId): string => `${ref.Node(node)} has not received the acknowledgements of a majority.`,
+    leaderLacks: (node: NodeId, name: string): string => `The leader, ${ref.node(node)}, does not have ${name}.`,
+    neverWritten: (key: string): string => `No write to ${key} had been committed before the read.`,
+    readAtFollower: (node: NodeId, leader: NodeId): string =>
+      `${ref.Node(node)} first asked ${ref.node(leader)}, which confirmed with a majority that it was still the leader.`,
     inherited: (node: NodeId, name: string): string =>
       `${ref.Node(node)} had ${name} when it won, and committed it along with an entry of its own term.`,
     refused: (because: string): string => `The request failed because ${because}.`,
@@ -53,8 +100,15 @@ export const SCENES_EN = {
     holders: (ids: readonly NodeId[], name: string): string =>
       `${capitalized(ids)} ${verb(ids, 'has', 'have')} ${name} in ${verb(ids, 'its log', 'their logs')}.`,
     inNoLog: (node: NodeId, name: string): string => `${ref.Node(node)} was asked for ${name}, but no log has it.`,
-    cutOff: (node: NodeId, term: Term, reached: readonly Half[]): string =>
-      `${ref.Node(node)} still acts as the leader of term ${term}, but can get acknowledgements from only ${share(reached)}${ownCopy(reached, node)}.`,
+    cutOffLeader: (node: NodeId, term: Term): string =>
+      `${ref.Node(node)} is cut off from a majority, but still acts as the leader of term ${term}.`,
+    pausedLeader: (node: NodeId, term: Term): string =>
+      `${ref.Node(node)} is paused, and still considers itself the leader of term ${term}.`,
+    handedOver: (node: NodeId, to: NodeId): string => `${ref.Node(node)} told ${ref.node(to)} to start an election at once.`,
+    awaitsTimeout: 'A follower starts an election only if it hears nothing from the leader for a whole election timeout.',
+    powerFailure: (name: string): string => `Every node crashed, but a majority had ${name} on disk.`,
+    commitUnknown: (node: NodeId, name: string): string =>
+      `${ref.Node(node)} does not know yet that ${name} is committed, because it has committed no entry of its own term.`,
     survives: (name: string): string => `Because ${name} was committed, only a node that had it could win.`,
     elected: (node: NodeId, term: Term): string => `A majority voted for ${ref.node(node)} in term ${term}.`,
     laterTerm: (node: NodeId, sender: NodeId, term: Term): string =>

@@ -13,7 +13,8 @@ const times = (count: number): string => ['once', 'twice'][count - 1] ?? `${coun
 export const duration = (micros: VirtualTime): string =>
   micros < 1_000_000 ? `${Math.round(micros / 1_000)} ms` : `${Math.round(micros / 100_000) / 10} s`;
 /** A user's key keeps its case. */
-const opening = (clause: string): string => clause.replace(/^(?:the|nodes?) /, (word) => `${word.charAt(0).toUpperCase()}${word.slice(1)}`);
+export const opening = (clause: string): string =>
+  clause.replace(/^(?:the|nodes?) /, (word) => `${word.charAt(0).toUpperCase()}${word.slice(1)}`);
 const termsText = (terms: readonly Term[]): string => (terms.length === 1 ? `term ${terms[0]}` : `terms ${list(terms)}`);
 const valueText = (value: string | null, isStale: boolean): string => {
   if (value === null) return isStale ? 'a stale “not found”' : '“not found”';
@@ -101,6 +102,7 @@ export const SUMMARY_EN = {
     discarded: (name: string): string => `${name} was discarded`,
     refused: (name: string): string => `${name} was refused`,
     mismatch: (name: string): string => `${name} failed its comparison`,
+    waiting: (name: string): string => `${name} is still waiting`,
     unanswered: (name: string): string => `${name} got no response`,
     returned: (name: string, value: string | null, isStale: boolean): string => `${name} returned ${valueText(value, isStale)}`,
     transfer: {

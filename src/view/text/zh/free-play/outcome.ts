@@ -19,7 +19,8 @@ export const share = (halves: readonly Half[]): string =>
         `${voters.length} 个${halves.length === 1 ? '' : place === 0 ? '新' : '旧'}投票成员中的 ${have.length} 个`,
     )
     .join('、');
-const majority = (halves: readonly Half[]): string => (halves.length > 1 ? '两边都需要多数派' : `多数派为 ${halves[0]?.needed ?? 0} 个`);
+export const majority = (halves: readonly Half[]): string =>
+  halves.length > 1 ? '两边都需要多数派' : `多数派为 ${halves[0]?.needed ?? 0} 个`;
 function ownCopy(halves: readonly Half[], leader: NodeId): string {
   const counts = halves.map(({ voters }) => voters.includes(leader));
   if (!counts.includes(true)) return '';

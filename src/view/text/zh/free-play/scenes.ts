@@ -1,10 +1,29 @@
 /** Chinese: the scenes that the user's commands make, and their list. */
+import type { NodeId } from '#raft';
+import type { Absence } from '../../../step/scenes/reasons/absent-voters.ts';
 import type { Words } from '../../catalogue.ts';
 import type { SCENES_EN } from '../../en/free-play/scenes.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 import { tight } from '../words.ts';
-import { share } from './outcome.ts';
+import { majority, share } from './outcome.ts';
+
+const ABSENT: Readonly<Record<Absence['cause'], (leader: NodeId) => string>> = {
+  down: () => '已宕机',
+  stopped: () => '已停止',
+  paused: () => '已暂停',
+  cut: (leader) => `与${ref.node(leader)} 的连接已切断`,
+  'faulty-link': (leader) => `与${ref.node(leader)} 之间的链路有故障`,
+  'later-term': () => '已进入更高的任期',
+};
+const WAS_ABSENT: Partial<Record<Absence['cause'], string>> = { down: '已宕机', paused: '已暂停', cut: '已被隔离' };
+
+function notNeeded(absences: readonly Absence[]): string {
+  const ids = absences.flatMap(({ nodes }) => nodes).sort((a, b) => a - b);
+  const [first, second] = absences;
+  const cause = first && second === undefined ? WAS_ABSENT[first.cause] : undefined;
+  return tight(`${some(ids)} 当时${cause ?? '不可用'}，但领导者不需要${ids.length === 1 ? '它' : '它们'}。`);
+}
 
 export const SCENES_ZH: Words<typeof SCENES_EN> = {
   command: {
@@ -37,7 +56,22 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
   },
   reason: {
     interrupted: '结果尚未确定，下一条命令就到了。',
-    committed: (node, name) => tight(`多数派存储了 ${name} 之后，${ref.node(node)} 提交了它。`),
+    committed: (node, name, ids) =>
+      tight(`多数派${ids.length === 0 ? '' : `（${some(ids)}）`}存储了 ${name} 之后，${ref.node(node)} 提交了它。`),
+    resentCopies: (ids, wereDropped, name) =>
+      tight(`发给${some(ids)} 的${name === undefined ? '' : ` ${name} `}副本${wereDropped ? '被丢弃' : '丢失'}后又重发了。`),
+    lostCopies: (ids, wereDropped) => tight(`发给${some(ids)} 的副本${wereDropped ? '被丢弃' : '丢失'}了。`),
+    droppedReplies: (ids) => tight(`${some(ids)} 的确认被丢弃了。`),
+    notNeeded,
+    absent: (absences, leader) => tight(`${absences.map(({ cause, nodes }) => `${some(nodes)} ${ABSENT[cause](leader)}`).join('，')}。`),
+    crashedFirst: (node, name) => tight(`${ref.node(node)} 还没来得及响应发送 ${name} 的客户端就宕机了。`),
+    noResponse: (name) => tight(`发送 ${name} 的客户端没有得到响应。`),
+    clientWaits: (name) => tight(`发送 ${name} 的客户端仍在等待。`),
+    copies: (name, halves) => tight(`${share(halves)}有 ${name}；${majority(halves)}。`),
+    unacknowledged: (node) => `${ref.node(node)} 还没有收到多数派的确认。`,
+    leaderLacks: (node, name) => tight(`领导者${ref.node(node)} 没有 ${name}。`),
+    neverWritten: (key) => tight(`在这次读取之前，没有任何对 ${key} 的写入被提交。`),
+    readAtFollower: (node, leader) => `${ref.node(node)} 先询问了${ref.node(leader)}，后者向多数派确认了自己仍是领导者。`,
     inherited: (node, name) => tight(`${ref.node(node)} 当选时已有 ${name}，并随自己任期的条目一起提交了它。`),
     refused: (because) => `请求失败，因为${because}。`,
     replaced: (name, other) => tight(`后来的领导者用 ${other} 替换了 ${name}。`),
@@ -47,7 +81,12 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
     relayed: (node, name, to) => tight(`${ref.node(node)} 把 ${name} 转发给了${ref.node(to)}。`),
     holders: (ids, name) => tight(`${some(ids)} 的日志中有 ${name}。`),
     inNoLog: (node, name) => tight(`${name} 发给了${ref.node(node)}，但任何日志中都没有它。`),
-    cutOff: (node, term, reached) => `${ref.node(node)} 仍以任期 ${term} 的领导者身份行事，但只能得到 ${share(reached)}的确认。`,
+    cutOffLeader: (node, term) => `${ref.node(node)} 与多数派的连接已切断，但仍以任期 ${term} 的领导者身份行事。`,
+    pausedLeader: (node, term) => `${ref.node(node)} 已暂停，仍认为自己是任期 ${term} 的领导者。`,
+    handedOver: (node, to) => `${ref.node(node)} 让${ref.node(to)} 立即发起选举。`,
+    awaitsTimeout: '只有在整个选举超时内都收不到领导者的消息，跟随者才会发起选举。',
+    powerFailure: (name) => tight(`所有节点都曾宕机，但多数派的磁盘上有 ${name}。`),
+    commitUnknown: (node, name) => tight(`${ref.node(node)} 还不知道 ${name} 已提交，因为它尚未提交自己任期的条目。`),
     survives: (name) => tight(`由于 ${name} 已提交，只有拥有它的节点才能当选。`),
     elected: (node, term) => `多数派在任期 ${term} 投票给了${ref.node(node)}。`,
     laterTerm: (node, sender, term) => `${ref.node(node)} 从${ref.node(sender)} 得知任期 ${term} 后退位。`,

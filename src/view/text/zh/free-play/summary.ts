@@ -95,6 +95,7 @@ export const SUMMARY_ZH: Words<typeof SUMMARY_EN> = {
     discarded: clause('已被丢弃'),
     refused: clause('被拒绝'),
     mismatch: clause('的比较未通过'),
+    waiting: clause('仍在等待'),
     unanswered: clause('没有得到响应'),
     returned: (name, value, isStale) => `${name}返回了${valueText(value, isStale)}`,
     transfer: { done: clause('成功了'), open: clause('尚未完成'), failed: clause('失败了') },

@@ -1,0 +1,59 @@
+/** The scenes of seeded random runs and of the recorded demonstrations. */
+import { expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
+import { lettersOf } from '#view/drawing';
+import { commandScenesOf, sceneRows, stepAt } from '#view/step';
+import { EN } from '#view/text';
+import { DEMONSTRATIONS, withScenes } from '../../src/view/step/scenes/demonstrations.testkit.ts';
+import { MOST_LETTERS } from '../../src/view/step/scenes/reasons/scope.ts';
+import { Evidence } from './evidence.testkit.ts';
+import { improvisedRun, runOf } from './random-runs.testkit.ts';
+import { problemsOfText } from './verify.testkit.ts';
+
+const seeds = (count) => Array.from({ length: sampleSize(10 * count, count / 2) }, (_, seed) => seed);
+
+const rowsOf = (run, end) => sceneRows(run, commandScenesOf(run).all(), end, EN);
+
+function problemsOfRow(run, { first, last, step, result: { headline, reason, furtherNews } }) {
+  // Under a violation, the reason consists of the summary's lines, which random-runs.test.ts checks.
+  const isSafe = run.frame(step).violations.length === 0;
+  const text = [headline, isSafe && reason, furtherNews].filter(Boolean).join(' ');
+  const evidence = new Evidence(run, isSafe ? first.start - 1 : 0, step);
+  Object.assign(evidence, { text, subjects: evidence.requests, next: run.frame(Math.min(run.ownCommands.head(), step + 1)) });
+  const problems = problemsOfText(evidence, text);
+  if (isSafe && (lettersOf(reason ?? '') > MOST_LETTERS || reason?.split('. ').length > 2)) problems.push(`Too long: ${reason}`);
+  if (first === last && stepAt(run, step).sentences(EN).headline.text !== headline) problems.push(`The step does not say: ${headline}`);
+  return problems.map((problem) => `step ${step}: ${problem}`);
+}
+
+test.each([
+  ['with every fault', runOf, 210],
+  ['that are improvised', improvisedRun, 96],
+])(
+  'in runs %s, every scene is true, and is the same whether its run was watched or opened whole',
+  (_, makeRun, count) => {
+    let told = 0;
+    const problems = seeds(count).flatMap((seed) => {
+      const settling = makeRun(seed);
+      settling.settle();
+      const whole = withScenes(settling);
+      const end = whole.ownCommands.head();
+      let head = 0;
+      const live = { ...whole, ownCommands: { ...whole.ownCommands, head: () => head } };
+      for (; head < end; head += 1) commandScenesOf(live).after(head);
+      const rows = rowsOf(whole, end);
+      expect(rowsOf(live, end), `seed ${seed}`).toEqual(rows);
+      const withResults = rows.filter(({ result }) => result);
+      told += withResults.length;
+      return withResults.flatMap((row) => problemsOfRow(whole, row)).map((problem) => `seed ${seed}, ${problem}`);
+    });
+    expect(problems).toEqual([]);
+    expect(told).toBeGreaterThan(seeds(count).length);
+  },
+  1_800_000,
+);
+
+test.each(Object.keys(DEMONSTRATIONS))('every scene of %s is true', (name) => {
+  const run = DEMONSTRATIONS[name]();
+  expect(rowsOf(run, run.ownCommands.head()).flatMap((row) => problemsOfRow(run, row))).toEqual([]);
+});

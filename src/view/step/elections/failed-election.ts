@@ -1,0 +1,80 @@
+/** Says how an election has failed. Playback and scenes share these sentences, which are in the past tense so that they stay true. */
+import { type NodeId, RULES, type Term } from '#raft';
+import { decides, type FrameNumber, halvesOf, lastIdOf, type NodeView, nodeOf } from '#sim';
+import type { AtNode, Candidacy } from '../../summary/facts.ts';
+import { wasDropped } from '../../summary/losses.ts';
+import { candidaciesBetween, lossesBetween, summarize } from '../../summary/summary.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
+import { reachesMajority } from '../outcome/elections.ts';
+import { hasOutcomes } from '../outcome/outcome.ts';
+import type { NarratedRun } from '../run.ts';
+
+/** Returns the candidacies of a term that has ended without a leader by `step`. The list is empty for any other term. */
+export function failedCandidacies(run: NarratedRun, term: Term, step: FrameNumber): readonly Candidacy[] {
+  if (!hasOutcomes(run.setup()) || !summarize(run, 0, step).failedTerms.includes(term)) return [];
+  return candidaciesBetween(run, 0, step).filter((candidacy) => candidacy.term === term);
+}
+
+/** `candidacies` are those of one term that nobody has won by `step`. Returns undefined if there are none. */
+export function failedElectionText(
+  run: NarratedRun,
+  candidacies: readonly Candidacy[],
+  step: FrameNumber,
+  { story: { reason: words } }: Catalogue,
+): string | undefined {
+  const [first] = candidacies;
+  if (first === undefined) return undefined;
+  const { term } = first;
+  const contenders = candidacies.filter((candidacy) => couldReachMajority(run, candidacy));
+  const [outdated, otherContender] = contenders;
+  if (outdated !== undefined && otherContender === undefined && hadOutdatedLog(run, outdated))
+    return words.outdatedLog(outdated.node, term);
+  const isSplit = contenders.length > 1 && contenders.some(({ denials }) => denials.includes('already-voted'));
+  if (isSplit) return words.splitVote(nodesOf(contenders), term);
+  const dropped = droppedVoteMessage(run, term, first.frame, step);
+  return dropped === undefined ? words.noMajority(nodesOf(candidacies), term) : words.droppedVote(dropped === 'MsgVote', term);
+}
+
+/** Says why one candidate has not won its term, whether or not another has. */
+export function lostCandidacyText(run: NarratedRun, candidacy: Candidacy, { story: { reason: words } }: Catalogue): string {
+  const { node, term } = candidacy;
+  return hadOutdatedLog(run, candidacy) ? words.outdatedLog(node, term) : words.noMajority([node], term);
+}
+
+/** True if, when the candidate started its election, the running nodes and the links would have let a majority vote for it. */
+export function couldReachMajority(run: NarratedRun, candidacy: AtNode): boolean {
+  return reachesMajority(run.frame(candidacy.frame), run.setup(), candidateAtStart(run, candidacy));
+}
+
+/** True if a voter has denied its vote because of the candidate's log, and a majority would have done so. */
+export function hadOutdatedLog(run: NarratedRun, candidacy: Candidacy): boolean {
+  const { log, conf } = candidateAtStart(run, candidacy);
+  const own = lastIdOf(log);
+  const isAhead = (voter: NodeView | undefined): boolean =>
+    voter !== undefined && !RULES.isUpToDate(own.term, own.index, lastIdOf(voter.log).term, lastIdOf(voter.log).index);
+  const { nodes } = run.frame(candidacy.frame);
+  return candidacy.denials.includes('outdated-log') && decides(halvesOf(conf, (id) => isAhead(nodeOf(nodes, id))));
+}
+
+/** Returns the type of a request or a granted vote of the term that the user has dropped. */
+export function droppedVoteMessage(
+  run: NarratedRun,
+  term: Term,
+  start: FrameNumber,
+  step: FrameNumber,
+): 'MsgVote' | 'MsgVoteResp' | undefined {
+  const dropped = lossesBetween(run, start - 1, step)
+    .filter(wasDropped)
+    .map(({ flight }) => flight.message)
+    .filter((message) => message.term === term && !message.reject);
+  return (['MsgVoteResp', 'MsgVote'] as const).find((type) => dropped.some((message) => message.type === type));
+}
+
+function candidateAtStart(run: NarratedRun, { frame, node }: AtNode): NodeView {
+  return nodeOf(run.frame(frame).nodes, node) as NodeView;
+}
+
+/** A node that crashes before it has saved its term can campaign in that term again. */
+function nodesOf(candidacies: readonly Candidacy[]): readonly NodeId[] {
+  return [...new Set(candidacies.map(({ node }) => node))].sort((a, b) => a - b);
+}

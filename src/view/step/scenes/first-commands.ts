@@ -1,0 +1,26 @@
+/** Says what the user's commands will do, before they have been given. */
+import type { FrameNumber } from '#sim';
+import type { Catalogue } from '../../text/catalogue.ts';
+import type { NarratedRun } from '../run.ts';
+import { type CommandScene, commandScenesOf } from './command-scenes.ts';
+import { commandsText } from './commands-text.ts';
+
+const ANNOUNCED_COMMANDS = 2;
+
+/** Returns a headline such as "Next: Crash node 1". */
+export function announcementOf(run: NarratedRun, { commands }: CommandScene, text: Catalogue): string {
+  return text.story.state.nextScene(commandsText(run, commands, text, ANNOUNCED_COMMANDS));
+}
+
+/** Returns the scene of the user's first command, if that is the next scene after the step. */
+export function comingFirstScene(run: NarratedRun, step: FrameNumber): CommandScene | undefined {
+  const first = commandScenesOf(run)?.all()[0];
+  if (first === undefined || first.start <= step) return undefined;
+  return run.scenes?.some(({ frame }) => frame > step && frame < first.start) ? undefined : first;
+}
+
+/** Returns the headline of the step just before the user's first command; undefined for any other step. */
+export function announcementAt(run: NarratedRun, step: FrameNumber): ((text: Catalogue) => string) | undefined {
+  const first = comingFirstScene(run, step);
+  return first?.start === step + 1 ? (text) => announcementOf(run, first, text) : undefined;
+}

@@ -1,0 +1,70 @@
+/** The reasons of scenes whose subject is a read. */
+import { decides, type Frame, type NodeView } from '#sim';
+import { onOneLine } from '../../../log/cell-text.ts';
+import { isRunning } from '../../../network/channels.ts';
+import type { RequestFate } from '../../../summary/facts.ts';
+import { summarize } from '../../../summary/summary.ts';
+import { acknowledgersOf } from '../../outcome/leaders.ts';
+import { requestName } from '../../outcome/request-text.ts';
+import { absentVoters } from './absent-voters.ts';
+import { replacedLeader } from './leaders.ts';
+import { lostForwarding } from './lost-messages.ts';
+import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
+import { howCommitted } from './writes.ts';
+
+export function servedReadReason(scope: SceneScope, fate: RequestFate): Candidate {
+  if (!isSound(scope)) return undefined;
+  return neverWritten(scope, fate) ?? confirmation(scope, fate) ?? howCommitted(scope, fate);
+}
+
+export function unservedReadReason(scope: SceneScope, fate: RequestFate): Candidate {
+  const lost = crashOfItsNode(scope, fate) ?? lostForwarding(scope, fate);
+  if (lost !== undefined) return lost;
+  const leader = leaderWithoutConfirmation(scope, fate);
+  if (leader === undefined) return interruption(scope);
+  const rule = isSound(scope) ? scope.text.story.rule.readWaits : undefined;
+  return twoSentences(scope, rule, [absentVoters(scope, leader), replacedLeader(scope, leader)]);
+}
+
+function neverWritten({ run, text }: SceneScope, { kind, answered, frame: asked }: RequestFate): Candidate {
+  if (kind.type !== 'read' || answered?.result.ok !== true || answered.result.value !== null) return undefined;
+  const { key } = kind.op;
+  // The steady client and given logs write without a request of the user.
+  const isInTable = run.frame(asked).nodes.some(({ pairs }) => pairs.has(key));
+  const writesKey = (other: RequestFate): boolean => other.kind.type === 'write' && other.kind.op.key === key;
+  const wasWritten = summarize(run, 0, asked).requests.some((other) => writesKey(other) && other.committed !== undefined);
+  return isInTable || wasWritten ? undefined : text.scenes.reason.neverWritten(onOneLine(key));
+}
+
+function confirmation(scope: SceneScope, fate: RequestFate): Candidate {
+  const { run, text } = scope;
+  if (run.setup().leaseReads) return undefined;
+  const call = callOf(scope, fate);
+  for (let step = fate.answered?.frame ?? 0; step >= fate.frame; step -= 1) {
+    const leader = run.frame(step).nodes.find(({ reads = [] }) => reads.some((read) => read.call === call && read.waitsFor === 'majority'));
+    if (leader === undefined) continue;
+    return leader.id === fate.node ? text.story.rule.readWaits : text.scenes.reason.readAtFollower(fate.node, leader.id);
+  }
+  return undefined;
+}
+
+function crashOfItsNode({ text }: SceneScope, fate: RequestFate): Candidate {
+  const crashed = fate.abandoned?.crashed;
+  return crashed === undefined ? undefined : text.scenes.reason.crashedFirst(crashed, requestName(fate, text));
+}
+
+/** Returns the leader at which the read waits, if no majority can confirm that it leads. */
+function leaderWithoutConfirmation(scope: SceneScope, fate: RequestFate): NodeView | undefined {
+  const { run, frame } = scope;
+  const leader = holderOf(frame, callOf(scope, fate));
+  if (!isRunning(leader) || leader.state !== 'StateLeader') return undefined;
+  return decides(acknowledgersOf(frame, run.setup(), leader)) ? undefined : leader;
+}
+
+function holderOf({ nodes }: Frame, call: number | undefined): NodeView | undefined {
+  return nodes.find(({ reads = [] }) => reads.some((read) => read.call === call && read.waitsFor !== 'apply'));
+}
+
+function callOf({ run }: SceneScope, { frame }: RequestFate): number | undefined {
+  return run.frame(frame).calls.find(({ askedIn }) => askedIn === frame)?.call;
+}

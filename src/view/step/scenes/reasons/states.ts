@@ -1,0 +1,41 @@
+/** The reasons of scenes whose subject is a node that has come back, or the state in which the run has settled. */
+import { followsRaft, halvesOf, hasMajority } from '#sim';
+import { configurationOf } from '../../../network/reach.ts';
+import type { CatchUp } from '../../../summary/facts.ts';
+import { runningSides, stateParts } from '../../outcome/state-text.ts';
+import { countOfVoters, replacedLeader } from './leaders.ts';
+import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
+
+export function catchUpReason(scope: SceneScope, catchUp: CatchUp): Candidate {
+  const words = scope.text.scenes.reason;
+  if (catchUp === 'behind') return interruption(scope) ?? lagOfReturnedNodes(scope);
+  if (!isSound(scope)) return undefined;
+  return catchUp === 'entries' ? words.caughtUp : words.snapshot;
+}
+
+export function stateReason(scope: SceneScope): Candidate {
+  const { run, state, frame, text } = scope;
+  if (state === undefined) return interruption(scope);
+  if (state.type === 'leader-alone') return countOfVoters(scope, state.leader);
+  const replaced = state.type === 'stale-leader' ? replacedLeader(scope, state.leader) : undefined;
+  if (replaced !== undefined) return twoSentences(scope, division(scope) ?? replaced, [division(scope) && replaced]);
+  const { facts, rule } = stateParts(state, frame, text);
+  // That a healthy leader stays would be wrong advice in a scene that further commands follow.
+  const statesRule = followsRaft(run.setup()) && state.type !== 'healthy' && state.type !== 'log-cannot-win';
+  const [first, ...others] = [...facts, statesRule ? rule : undefined].filter((sentence) => sentence !== undefined);
+  return twoSentences(scope, first, others);
+}
+
+function lagOfReturnedNodes({ state, summary, frame, text }: SceneScope): Candidate {
+  const isReturned = (id: number): boolean => summary.returns.some(({ node, catchUp }) => node === id && catchUp === 'behind');
+  return state?.type === 'behind' && state.nodes.some(isReturned) ? stateParts(state, frame, text).facts[0] : undefined;
+}
+
+/** Returns undefined unless a partition leaves no side with a majority of running voters. */
+function division({ frame, text }: SceneScope): Candidate {
+  const conf = configurationOf(frame);
+  const sides = runningSides(frame);
+  if (sides.length < 2 || sides.some((side) => hasMajority(conf, (id) => side.includes(id)))) return undefined;
+  const voters = halvesOf(conf, () => true);
+  return text.outcome.divided(sides, voters);
+}
