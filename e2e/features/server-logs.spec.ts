@@ -121,6 +121,14 @@ test('on a phone a log is pasted; members without a log are named, and text that
   const report = page.getByRole('main', { name: 'Log analysis' });
   await expect(report.getByText('The logs of m1 and m2 are missing, so this report may be incomplete.')).toBeVisible();
   expect(await report.evaluate((element) => element.scrollWidth <= element.clientWidth)).toBe(true);
+  // These lines name no member, and end in a bare carriage return.
+  await report.getByRole('button', { name: 'Open other logs' }).click();
+  const noSpace = (second: number): string =>
+    `{"level":"warn","ts":"2026-05-04T11:20:${second}.000Z","msg":"failed to apply request","error":"etcdserver: no space"}\r`;
+  await paste(noSpace(10) + noSpace(50));
+  await expect(report.getByRole('region', { name: 'Timeline' })).toContainText('this member');
+  await expect(report).toContainText('It explains 2 warnings');
+  await expect(report).not.toContainText('file 1');
 });
 
 test('the format of one’s own lab is described once, and known after a reload', async ({ page }) => {

@@ -9,6 +9,8 @@ import {
   endText,
   eventText,
   findingText,
+  memberName,
+  memberNames,
   NO_TIME,
   noFindingText,
   numbered,
@@ -20,7 +22,6 @@ import {
 export type QuoteAt = (place: Place) => Quote | undefined;
 
 const TEXT = LOGS_WORDS.en;
-const { and } = TEXT.serverLogs;
 /** Longer lines are shown without their wrappers. */
 const MAX_LINE = 160;
 const QUOTED_LINES = 2;
@@ -58,20 +59,21 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
     if (range?.[0]) return `${at(range[0])} ${range[1] ? `to ${at(range[1])}` : 'or later'}:`;
     return range?.[1] === time ? `${at(time)} or earlier:` : at(time);
   };
-  for (const { t, term, winner, votes } of summary.elections) lines.push(`${at(t)} ${winner} leads in term ${term}, by ${and(votes)}`);
+  for (const { t, term, winner, votes } of summary.elections)
+    lines.push(`${at(t)} ${memberName(TEXT, winner)} leads in term ${term}, by ${memberNames(TEXT, votes)}`);
   for (const { from, range, to } of summary.leaderless)
     lines.push(`${when(from, range)} no leader, ${to === null ? 'to the end' : `until ${at(to)}`}`);
   for (const { member, from, to } of sawNoLeader(report)) {
-    lines.push(`${at(from)} ${member} saw no leader, ${to === null ? 'to the end of its log' : `until ${at(to)}`}`);
+    lines.push(`${at(from)} ${memberName(TEXT, member)} saw no leader, ${to === null ? 'to the end of its log' : `until ${at(to)}`}`);
   }
   for (const event of report.events) {
     if (['stepped-down', 'transfer', 'outage', 'alarm', 'disarmed', 'learner-added', 'promoted'].includes(event.type))
       lines.push(`${clock(event.at)} ${eventText(TEXT, event)}`);
   }
   for (const { member, gone, range, how, back } of summary.restarts) {
-    // `killed` means only that no given line explains the end, which is also true of a planned stop whose log is missing.
+    // `killed` means only that no line of etcd explains the end, which is also true of a planned stop whose log is missing.
     const verb = how === 'killed' ? 'ended' : how;
-    lines.push(`${when(gone, range)} ${member} ${verb}${back === null ? '' : `, back at ${at(back)}`}`);
+    lines.push(`${when(gone, range)} ${memberName(TEXT, member)} ${verb}${back === null ? '' : `, back at ${at(back)}`}`);
   }
   return lines.filter(Boolean);
 }

@@ -47,10 +47,10 @@ export function isGone(closed: readonly Seen[], seen: readonly Seen[]): boolean 
   return 2 * new Set(ended.map(({ writer }) => writer)).size > witnesses.length;
 }
 
-/** Its process wrote something after that moment. If the next lines are those of a start, it was dead itself. */
+/** Its process wrote something after that moment. If the next lines are those of a start or an exit, it was dead itself. */
 function goesOn({ facts, moments }: Member, at: Micros): boolean {
   const next = firstFrom(moments, at, (moment) => moment);
   if (next === undefined) return moments.length === 0;
   const fact = firstFrom(facts, at, (each) => each.at);
-  return fact?.type !== 'boot' || fact.at > next + SECOND;
+  return (fact?.type !== 'boot' && fact?.type !== 'exited') || fact.at > next + SECOND;
 }

@@ -2,7 +2,7 @@
 import { type Finding, livesOf, rangeAt } from './diagnose/finding.ts';
 import { type Fact, type Place, placeOf } from './facts.ts';
 import { learnersOf } from './learners.ts';
-import { type Ending, isStart, type TimeRange } from './lives.ts';
+import { type Ending, isExit, isStart, type TimeRange } from './lives.ts';
 import type { Member } from './members.ts';
 import { type DurationRange, durationRangeOf } from './precision.ts';
 import { type ObservedRun, written } from './run.ts';
@@ -25,7 +25,8 @@ interface Duration {
 export type ReportedEvent =
   | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
   | (Happened & Duration & { readonly type: 'no-leader' | 'saw-no-leader' })
-  | (Happened & { readonly type: 'ended'; readonly how: Ending })
+  /** `exited`: the process said nothing, but the service manager, the kernel or a shell reports its end. */
+  | (Happened & { readonly type: 'ended'; readonly how: Ending | 'exited' })
   | (Happened & { readonly type: 'started' | 'learner-added' | 'promoted' })
   /** `isCutOff`: it had not heard from a majority. */
   | (Happened & { readonly type: 'stepped-down'; readonly isCutOff: boolean })
@@ -59,7 +60,9 @@ export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readon
   const processes = run.members.all.flatMap((member) =>
     livesOf(run, member).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [
       ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', ...happened(from, member, facts[0]) } as const] : []),
-      ...(to === undefined || how === undefined ? [] : [{ type: 'ended', ...happened(to, member, proof[0]), range, how } as const]),
+      ...(to === undefined || how === undefined
+        ? []
+        : [{ type: 'ended', ...happened(to, member, proof[0]), range, how: proof.some(isExit) ? 'exited' : how } as const]),
     ]),
   );
   const outages = findings.flatMap(({ outage, members: [leader] }): readonly ReportedEvent[] =>

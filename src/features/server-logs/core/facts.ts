@@ -93,6 +93,8 @@ export type Statement =
   /** It shuts down, by a signal or since it could not start. */
   | { readonly type: 'closing' }
   | { readonly type: 'fatal'; readonly reason: string }
+  /** The service manager, the kernel or a shell reports that the process has ended. */
+  | { readonly type: 'exited' }
   | { readonly type: 'removed-for-good' }
   /** It starts with `--force-new-cluster`. */
   | { readonly type: 'forced' }
@@ -175,7 +177,7 @@ export type Fact = Statement &
 
 export type FactOf<T extends Statement['type']> = Extract<Fact, { readonly type: T }>;
 
-/** The precision of a fatal error or a lab's network change without a time. Its `at` is that of the line before it, or 0. */
+/** The precision of a fatal error, an exit or a lab's network change without a time. Its `at` is that of the line before it, or 0. */
 export const UNTIMED = DAY;
 
 /** Lines that the fact stands for. */

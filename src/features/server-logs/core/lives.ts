@@ -1,12 +1,12 @@
 /** The lives of the processes: when each began, when it ended and how. */
 import { closedAfter, isGone, type Seen, seenOf } from './connections.ts';
 import { type Fact, UNTIMED, untilOf } from './facts.ts';
-import { between, groupsBy, latestAt } from './lists.ts';
+import { between, firstFrom, groupsBy, latestAt } from './lists.ts';
 import { FIRST_FACTS, type Member, type Members, renewed } from './members.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from './time.ts';
 
 export type Ending =
-  /** Gone without a word. */
+  /** Gone without a word of its own. */
   | 'killed'
   /** By a signal. */
   | 'stopped'
@@ -42,6 +42,9 @@ const FIRST_LINES = SECOND;
 
 /** A process that only serves may write nothing for so long. */
 export const LONGEST_SILENCE = 5 * MINUTE;
+
+/** A journal may record the last lines of a process this long after its exit, which has only whole seconds. */
+const LAST_LINES = 2 * SECOND;
 
 const SHORTEST_RESTART = 500 * MILLISECOND;
 
@@ -129,15 +132,28 @@ export function withLooseLines(members: Members): Members {
 function ownLives(member: Member, seen: readonly Seen[]): readonly Life[] {
   const parts = dividedByStarts(member.facts);
   // Who only served has nothing to say.
-  return (parts.length === 0 ? [[]] : parts).map((facts, i) => {
-    const first = facts[0]?.at ?? member.moments[0] ?? 0;
-    const next = parts[i + 1]?.[0]?.at;
-    const firstLines = parts[i + 1]?.some(isTraced) ? 1 : FIRST_LINES;
+  const all = parts.length === 0 || firstLineAfterExit(member, parts.at(-1)) !== undefined ? [...parts, []] : parts;
+  const firsts = all.map((facts, i) => {
+    const resumed = isStart(facts) ? undefined : firstLineAfterExit(member, all[i - 1]);
+    const firstFact = facts[0]?.at ?? resumed ?? member.moments[0] ?? 0;
+    return Math.min(firstFact, resumed ?? firstFact);
+  });
+  return all.map((facts, i) => {
+    const [first = 0, next] = firsts.slice(i, i + 2);
+    const firstLines = all[i + 1]?.some(isTraced) ? 1 : FIRST_LINES;
     const lastMoment = latestAt(member.moments, (next ?? Number.POSITIVE_INFINITY) - firstLines, (at) => at) ?? first;
     const last = facts.at(-1);
     const lastLine = Math.max(lastMoment, last === undefined ? first : untilOf(last));
     return { from: i > 0 || isStart(facts) ? first : Number.NEGATIVE_INFINITY, facts, ...endingOf(facts, lastLine, next, seen) };
   });
+}
+
+export const isExit = ({ type }: Fact): boolean => type === 'exited';
+
+/** A line after an exit shows that a new process runs, even if the lines of its start are missing. */
+function firstLineAfterExit({ moments }: Member, facts: readonly Fact[] = []): Micros | undefined {
+  const exit = facts.findLast(isExit);
+  return exit && firstFrom(moments, exit.at + LAST_LINES, (at) => at);
 }
 
 /** The log has the beginning of this process. */
@@ -163,13 +179,17 @@ function dividedByStarts(facts: readonly Fact[]): readonly (readonly Fact[])[] {
   const parts: Fact[][] = [];
   let part: Fact[] = [];
   let signs = new Set<string>();
+  let exit: Fact | undefined;
   const begin = (own: Fact[]) => {
+    exit = undefined;
     parts.push(own);
     part = own;
     signs = new Set();
   };
   begin([]);
   for (const fact of facts) {
+    if (isExit(fact)) exit = fact;
+    else if (exit !== undefined && (fact.type === 'boot' || fact.at >= exit.at + LAST_LINES)) begin([]);
     if (fact.type === 'boot') {
       const isLate = fact.sign === LATE_SIGN;
       const goesOn = isLate ? signs.size > 0 : part.every(({ type }) => FIRST_FACTS.has(type));
@@ -206,6 +226,9 @@ function endingOf(facts: readonly Fact[], lastLine: Micros, next: Micros | undef
   }
   const signal = facts.find(({ type }) => type === 'signal') ?? facts.find(({ type }) => type === 'closing');
   if (signal !== undefined) return { to: signal.at, how: 'stopped', proof: [signal] };
+  const exits = facts.filter(isExit);
+  // An exit without a time says no more than the next start does.
+  if (exits[0] !== undefined && (exits[0].precision !== UNTIMED || next === undefined)) return reportedEnd(exits[0], exits, seen);
   const then = between(seen, lastLine - SLACK, next ?? Number.POSITIVE_INFINITY, ({ fact }) => fact.at);
   // In whole seconds the next process may be there at once.
   const own = then.filter(({ fact }) => fact.type === 'link-lost' || next === undefined || fact.at < next);
@@ -218,6 +241,19 @@ function endingOf(facts: readonly Fact[], lastLine: Micros, next: Micros | undef
   };
   // Silence alone is no end: the others must have seen its connections close.
   return next !== undefined || isGone(closed, seen) ? killed : ALIVE;
+}
+
+/** The end that an exit reports. Peers that saw the connections close may know its time more exactly. */
+function reportedEnd(exit: Fact, exits: readonly Fact[], seen: readonly Seen[]): End {
+  const isTimed = exit.precision !== UNTIMED;
+  const latest = isTimed ? exit.at + exit.precision + SLACK : Number.POSITIVE_INFINITY;
+  const closed = between(seen, exit.at - SLACK, latest, ({ fact }) => fact.at).reduce<readonly Seen[]>(closedAfter, []);
+  return {
+    to: closed[0]?.fact.at ?? exit.at,
+    ...(!isTimed && closed.length === 0 && { range: { from: exit.at, to: undefined } }),
+    how: 'killed',
+    proof: [...exits.slice(0, 2), ...closed.map(({ fact }) => fact)],
+  };
 }
 
 /** Gone: its end closed the connections, and they did not come back at once. Back: they did. */

@@ -1,7 +1,9 @@
 /** Turns the text of log files into facts. The text is read in pieces, and none of it is kept. */
 import { factOf } from './fact-line.ts';
 import type { Complaint, LastEntry, Statement } from './facts.ts';
+import { stemOf } from './paths.ts';
 import { EntrySplitter } from './read/entries.ts';
+import { type Exit, exitIn, isEtcdUnit } from './read/exit-lines.ts';
 import { LabServers } from './read/lab.ts';
 import { OpenLine } from './read/open-line.ts';
 import type { Pair } from './read/pairs.ts';
@@ -266,6 +268,11 @@ export class LogReader {
     const line = this.#line;
     const previous = file.lastStream;
     countLines(file, number);
+    const exit = line.kind === undefined && spoken.length === 0 ? exitIn(line.message) : undefined;
+    if (exit !== undefined) {
+      this.#noteExit(file, exit, number);
+      return;
+    }
     const isNamed = line.program !== '' && line.program.includes('etcd');
     if (line.kind === undefined && spoken.length === 0 && !isNamed) return;
     const stream = previous?.writer === line.writer ? previous : this.#streamOf(file, line.writer);
@@ -296,6 +303,28 @@ export class LogReader {
     } else if (line.level !== undefined) file.isLastUsed = stream.complaints.add(line, line.level, file.now, number);
     const id = line.memberId;
     if (id !== undefined && stream.isNews(this.#known(id) ?? '', file.now) && !hasFacts) this.#add(stream, IDENTITY, id, file.now, number);
+  }
+
+  #noteExit(file: OpenFile, exit: Exit, number: number): void {
+    const line = this.#line;
+    const stream = this.#streamEndedBy(file, exit);
+    if (stream === undefined) return;
+    file.lastStream = stream;
+    file.isLastUsed = true;
+    if (!Number.isNaN(line.at)) file.now = line.at;
+    stream.addLine(line, true);
+    // A line without a time follows the last line of its own writer, who need not be the file's last writer.
+    this.#add(stream, { type: 'exited' }, undefined, stream.lastTime ?? file.now, number);
+  }
+
+  /** Returns undefined if the line is about another program, or could be about several members. */
+  #streamEndedBy(file: OpenFile, exit: Exit): StreamBuilder | undefined {
+    const { writer, program } = this.#line;
+    if (exit.of === 'container') return file.writers.get(stemOf(exit.name));
+    const name = exit.of === 'program' ? exit.name : program;
+    if (name !== '') return isEtcdUnit(name) || file.writers.get(writer)?.programs.has(name) ? this.#streamOf(file, writer) : undefined;
+    const [only, ...others] = [...file.writers.values()].filter(({ isEtcd }) => isEtcd);
+    return others.length === 0 ? only : undefined;
   }
 
   #add(stream: StreamBuilder, says: Statement, by: string | undefined, at: Micros, line: number, complaint?: Complaint): void {

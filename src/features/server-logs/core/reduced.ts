@@ -7,9 +7,11 @@ import { MILLISECOND, type Micros } from './time.ts';
 const TYPES = Object.keys(SHAPES) as readonly Statement['type'][];
 /**
  * Version 2 adds the counts of each file. Version 3 adds the levels of lines and the warnings, without their text. Both add types of facts.
- * Version 4 adds kinds of warnings, and counts the lines without a level.
+ * Version 4 adds kinds of warnings, and counts the lines without a level. Version 5 adds the fact `exited`.
  */
-const VERSION = 4;
+const VERSION = 5;
+/** A link without that fact keeps this version, so that release 1.8.0 can still open it. */
+const VERSION_WITHOUT_EXITS = 4;
 const LEVELS: readonly Level[] = ['warning', 'error', 'fatal'];
 /** Of one link. */
 const LIMITS = { facts: 50_000, streams: 300, text: 300, moments: 100_000 };
@@ -57,7 +59,8 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
   const counts = used
     .flatMap((file) => logs.counts[file] ?? [])
     .map(({ lines, recognized, understood, cut, withoutLevel }) => [lines, recognized, understood, cut, withoutLevel]);
-  return JSON.stringify([VERSION, files, logs.lines, [...texts.keys()], written, counts]);
+  const hasExit = streams.some(({ facts }) => facts.some(({ type }) => type === 'exited'));
+  return JSON.stringify([hasExit ? VERSION : VERSION_WITHOUT_EXITS, files, logs.lines, [...texts.keys()], written, counts]);
 }
 
 /** So many that no silence is lost. */
@@ -98,7 +101,7 @@ export function isLaterReport(text: string): boolean {
 export function logsFrom(text: string): ReadLogs | undefined {
   try {
     const [version, files, lines, texts, streams, counts] = listOf(JSON.parse(text), 6);
-    if (![1, 2, 3, VERSION].includes(numberOf(version))) return undefined;
+    if (![1, 2, 3, 4, VERSION].includes(numberOf(version))) return undefined;
     const names = listOf(files, LIMITS.streams).map(textOf);
     const known = listOf(texts, LIMITS.facts).map(textOf);
     const read = listOf(streams, LIMITS.streams).map((stream) => streamOf(stream, known, names.length));

@@ -59,4 +59,5 @@ export const SHAPES = {
   inconsistent: { peer: 'id' },
   disarmed: { alarm: ['NOSPACE', 'CORRUPT'] },
   warning: { took: 'number', isRead: 'flag', sideEffect: ['closing', 'refused', 'bootstrapped', 'removed', 'late', 'alarm'] },
+  exited: {},
 } satisfies Shapes;

@@ -42,6 +42,8 @@ interface InexactRun {
 const RESOLUTION = 50 * MILLISECOND;
 /** Lines of these types come many times a second. Consecutive equal ones become one fact. */
 const FOLDED = new Set<Statement['type']>(['tls-refused', 'other-cluster', 'no-space', 'no-leader', 'unresolved']);
+/** Without a time of their own, these may have happened long after the line before them. */
+const MAY_BE_UNTIMED = new Set<Statement['type']>(['fatal', 'exited', 'network']);
 const MAX_FOLDED_GAP = 10 * SECOND;
 /** Where members share a stream, each one's presence is noted this often. */
 const PRESENCE_INTERVAL = 500 * MILLISECOND;
@@ -84,6 +86,7 @@ export class StreamBuilder {
   #run: InexactRun | undefined;
   #lastExact = Number.NaN;
   #lastTime = Number.NaN;
+  #isLastTimeOfWrapper = false;
   #lastTerm = Number.NaN;
   #hasZone = false;
   #hasYear = false;
@@ -92,6 +95,11 @@ export class StreamBuilder {
   constructor(file: number, writer: string) {
     this.file = file;
     this.writer = writer;
+  }
+
+  /** The time of the latest record that had one, without the offset of its wrapper's clock. */
+  get lastTime(): Micros | undefined {
+    return Number.isNaN(this.#lastTime) ? undefined : this.#lastTime;
   }
 
   /** Notes the time of a record. The moments of inexact facts are added later, when their times are settled. */
@@ -107,6 +115,7 @@ export class StreamBuilder {
     if (step !== 0) this.trend[0] += Math.sign(step) || 0;
     else if (isExact) this.trend[1] += Math.sign(at - this.#lastExact) || 0;
     this.#lastTime = at;
+    this.#isLastTimeOfWrapper = line.isWrapperTime;
     if (isExact || (!hasFacts && step !== 0)) addMoment(line.isWrapperTime ? this.#wrapperMoments : this.#moments, at);
     if (!isExact || line.isWrapperTime) return;
     this.#lastExact = at;
@@ -130,7 +139,8 @@ export class StreamBuilder {
     if (FOLDED.has(fact.type) && this.#isFolded(fact)) return;
     this.#facts.push(fact);
     this.#hasOwnMicroseconds &&= fact.precision < SECOND && !line.isRefined;
-    if (line.isWrapperTime) this.#wrapperFacts.push(fact);
+    // An exit without a time has taken `lastTime`.
+    if (fact.type === 'exited' ? this.#isLastTimeOfWrapper : line.isWrapperTime) this.#wrapperFacts.push(fact);
     if (Number.isNaN(line.at)) this.#untimed.add(fact);
     if (fact.precision < SECOND) return;
     if (this.#run === undefined) {
@@ -186,7 +196,7 @@ export class StreamBuilder {
       if (this.#untimed.has(fact) && (isNewestFirst || fact.at === 0)) open.at = earlier || fact.at || later || 0;
       else if (earlier > fact.at && earlier < fact.at + fact.precision)
         [open.at, open.precision] = [earlier, fact.precision - (earlier - fact.at)];
-      if (this.#untimed.has(fact) && (fact.type === 'fatal' || fact.type === 'network')) open.precision = UNTIMED;
+      if (this.#untimed.has(fact) && MAY_BE_UNTIMED.has(fact.type)) open.precision = UNTIMED;
       if (fact.until !== undefined) open.until = Math.max(fact.until, fact.at);
       if (fact.at > 0) addMoment(this.#moments, fact.at);
     }

@@ -16,6 +16,7 @@ export const SERVER_LOGS_EN = {
   paste: 'or paste log lines',
   pasted: 'pasted text',
   thisMember: 'this member',
+  memberOfLog: (number: string) => `the writer of log ${number}`,
   kinds:
     'Files, folders or archives from journald, Docker, kubectl or a log service. Raft state traces (.ndjson) and 6.5840 lab logs work too.',
   reading: (percent: number) => `Reading: ${percent} %`,
@@ -197,6 +198,7 @@ export const SERVER_LOGS_EN = {
     disarmed: (alarm: string) => `The alarm ${alarm} was disarmed.`,
     ended: {
       killed: (who: string) => `${who} ended, and the logs do not say why.`,
+      exited: (who: string) => `The process of ${who} ended.`,
       stopped: (who: string) => `${who} was stopped by a signal.`,
       crashed: (who: string) => `${who} crashed.`,
       refused: (who: string) => `${who} refused to start.`,

@@ -14,6 +14,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   chooseFolder: '选择文件夹',
   paste: '或粘贴日志内容',
   thisMember: '该成员',
+  memberOfLog: (number) => `第 ${number} 份日志的成员`,
   pasted: '粘贴的文本',
   kinds:
     '支持来自 journald、Docker、kubectl 或日志服务的 etcd 日志，可以是文件、文件夹或压缩包；也支持 etcd 的 Raft 状态跟踪（.ndjson）和 6.5840 实验的日志。',
@@ -177,6 +178,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     disarmed: (alarm) => `告警 ${alarm} 已解除。`,
     ended: {
       killed: (who) => `${who} 的进程结束了，日志没有说明原因。`,
+      exited: (who) => `${who} 的进程结束了。`,
       stopped: (who) => `${who} 被信号停止。`,
       crashed: (who) => `${who} 崩溃。`,
       refused: (who) => `${who} 拒绝启动。`,

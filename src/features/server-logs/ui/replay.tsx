@@ -9,7 +9,7 @@ import { openRun } from '#ui/kit/run.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Replay, ReplayedFault, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockOf } from '../view/index.ts';
+import { clockOf, memberName, memberNames } from '../view/index.ts';
 import { showScreen } from './incident.ts';
 import styles from './server-logs.module.css';
 
@@ -19,9 +19,9 @@ interface ReplayProps {
 }
 
 function useFaultText(report: Report): (fault: ReplayedFault) => string {
-  const { replay: words, and } = useWords(LOGS_WORDS).serverLogs;
+  const text = useWords(LOGS_WORDS);
   const clock = clockOf(report);
-  return ({ at, type, members }) => `${clock(at)} ${words.fault[type](and(members))}`;
+  return ({ at, type, members }) => `${clock(at)} ${text.serverLogs.replay.fault[type](memberNames(text, members))}`;
 }
 
 /** Reopens the user's own run when they return from the replay to the report, so that the laboratory is as they left it. */
@@ -59,7 +59,8 @@ export function PlayButton({ report, replay }: ReplayProps) {
 
 /** Beside the stage, while that run is open: where it comes out otherwise, and the way to each fault. */
 export function Replayed({ report, replay }: ReplayProps) {
-  const { replay: words } = useWords(LOGS_WORDS).serverLogs;
+  const text = useWords(LOGS_WORDS);
+  const { replay: words } = text.serverLogs;
   const session = useSession();
   const faultText = useFaultText(report);
   const isOpen = useSessionState(({ name }) => name === replay.scenario.name);
@@ -68,7 +69,8 @@ export function Replayed({ report, replay }: ReplayProps) {
   return (
     <section aria-label={words.name}>
       <Note>
-        {words.nodes(members)} {leaders.join() === simulated.join() ? words.same : words.differs(leaders.join(', '), simulated.join(', '))}
+        {words.nodes(members.map((label) => memberName(text, label)))}{' '}
+        {leaders.join() === simulated.join() ? words.same : words.differs(leaders.join(', '), simulated.join(', '))}
         {isShortened && ` ${words.shortened}`}
       </Note>
       <div className={styles.faults}>

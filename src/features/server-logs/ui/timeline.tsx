@@ -7,7 +7,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { letterWidth } from '#view/drawing';
 import type { Micros, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { type Bar, clockOf, lengthText, type TimelineDrawing, timelineDrawing } from '../view/index.ts';
+import { type Bar, clockOf, lengthText, memberName, type TimelineDrawing, timelineDrawing } from '../view/index.ts';
 import styles from './timeline.module.css';
 
 /** Pixels. */
@@ -32,12 +32,14 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
   const { about, leading, lanes, cuts, ticks, breaks, xOf, momentAt } = drawing;
   const clock = clockOf(report);
   const height = LEADING + GAP + LANE * lanes.length;
-  const title = (who: string, { is, from, to }: Bar) => words.span(who, is === 'none' ? words.none : words.is[is], clock(from), clock(to));
+  const title = (who: string, { is, from, to }: Bar) =>
+    words.span(memberName(text, who), is === 'none' ? words.none : words.is[is], clock(from), clock(to));
   const leads = ({ is, leader = '', from, to, durationRange, width: room }: Bar) => {
     const lasted = lengthText(text, to - from, durationRange);
     // Without the members' rows there is no key, so a narrow bar must say what it is.
     const shorter = lanes.length === 0 ? [words.none, words.noneBriefly] : [lasted];
-    const labels = is === 'none' ? [`${words.none} ${lasted}`, ...shorter] : [is === 'unknown' ? words.is.unknown : leader];
+    const labels =
+      is === 'none' ? [`${words.none} ${lasted}`, ...shorter] : [is === 'unknown' ? words.is.unknown : memberName(text, leader)];
     return labels.find(({ length }) => (length + 1) * LETTER < room) ?? '';
   };
   const gaps = leading.filter(({ is }) => is === 'none');
@@ -46,8 +48,8 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
       <div className={styles.names} aria-hidden="true">
         <span style={{ height: LEADING, marginBottom: GAP }}>{words.leader}</span>
         {report.members.map(({ label }) => (
-          <bdi key={label} title={label} style={{ height: LANE, lineHeight: `${LANE}px` }}>
-            {label}
+          <bdi key={label} title={memberName(text, label)} style={{ height: LANE, lineHeight: `${LANE}px` }}>
+            {memberName(text, label)}
           </bdi>
         ))}
       </div>
@@ -91,11 +93,11 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
               )),
             )}
             {cuts.map(({ lane, x, width: wide, from, to, peer }) => {
-              const label = peer === undefined ? words.cutOff : words.cutFrom(peer);
+              const label = peer === undefined ? words.cutOff : words.cutFrom(memberName(text, peer));
               return (
                 <g key={`${lane} ${from}`} className={styles.cut}>
                   <rect x={x} y={LEADING + GAP + LANE * lane + 1} width={wide} height={LANE - 2} rx={4}>
-                    <title>{words.span(lanes[lane]?.label ?? '', label, clock(from), clock(to))}</title>
+                    <title>{words.span(memberName(text, lanes[lane]?.label ?? ''), label, clock(from), clock(to))}</title>
                   </rect>
                   {(label.length + 1) * LETTER < wide && (
                     <text x={x + wide / 2} y={LEADING + GAP + LANE * (lane + 0.5)}>

@@ -13,5 +13,16 @@ export {
   skippedText,
   unexplainedRows,
 } from './report-text.ts';
-export { clockOf, eventText, findingText, fineClockOf, lengthText, memberNames, NO_TIME, numbered, withNames } from './sentences.ts';
+export {
+  clockOf,
+  eventText,
+  findingText,
+  fineClockOf,
+  lengthText,
+  memberName,
+  memberNames,
+  NO_TIME,
+  numbered,
+  withNames,
+} from './sentences.ts';
 export { type Bar, hasTimeline, type TimelineDrawing, timelineDrawing } from './timeline.ts';

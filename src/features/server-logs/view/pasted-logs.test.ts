@@ -1,11 +1,14 @@
 /** Reports of short pasted excerpts claim no more than their lines show. */
 import { expect, test } from 'vitest';
+import { observedFrames } from '../core/frames/frames.ts';
 import { follows, served } from '../core/incident.testkit.ts';
 import { A, B, C, logsOf, zap } from '../core/lines.testkit.ts';
 import { logsFrom, reducedText } from '../core/reduced.ts';
 import { reportOf } from '../core/report.ts';
+import { observedRun } from '../core/run.ts';
 import { SERVER_LOGS_EN } from '../text/en.ts';
-import { clockOf, dateText, endText, findingText, hasTimeline } from './index.ts';
+import { LOGS_WORDS } from '../text/index.ts';
+import { clockOf, dateText, endText, findingText, hasTimeline, markdownOf, memberNames, recordingOf } from './index.ts';
 
 const TEXT = { serverLogs: SERVER_LOGS_EN };
 
@@ -60,4 +63,30 @@ test('lines that name no member and no role get neither a made-up name nor a tim
   expect(texts[0].says).toContain('The disk of this member was slow');
   expect(endText(TEXT, report)).toContain('Running: this member.');
   expect(hasTimeline(report)).toBe(false);
+});
+
+const NAMELESS_EXCERPTS = {
+  'a full database': [0, 40].map((second) => zap(second, 'failed to apply request', { level: 'warn', error: 'etcdserver: no space' })),
+  'a slow disk': [0, 75].map((second) => zap(second, 'slow fdatasync', { took: '1.7s' })),
+  'a restart': [zap(0, 'slow fdatasync', { took: '1.7s' }), zap(9, 'received signal; shutting down'), zap(20, 'Running: ')],
+  'a damaged WAL': [zap(0, 'Running: '), zap(1, 'failed to read WAL', { level: 'fatal', error: 'walpb: crc mismatch' })],
+  'an unknown error': [zap(0, 'something broke', { level: 'error', caller: 'etcdserver/server.go:1' })],
+  'a lost peer': [zap(0, 'prober detected unhealthy status', { 'remote-peer-id': B, error: 'connection refused' })],
+  'an exit': [zap(0, 'slow fdatasync', { took: '1.7s' }), 'Killed'],
+};
+
+test.each(Object.entries(NAMELESS_EXCERPTS))('no text about %s shows the number of a file as a name', (_name, lines) => {
+  const { logs, report } = paste(lines);
+  expect(report.members.map(({ label }) => label)).toContain('file 1');
+  const observed = observedFrames(observedRun(logs), report.from);
+  for (const text of [LOGS_WORDS.en, LOGS_WORDS.zh]) {
+    const { setup, frames } = recordingOf(text, report, observed);
+    const shown = [markdownOf(text, report, () => ''), ...setup.logs.members, ...frames.map(({ told }) => told)].join('\n');
+    expect(shown).not.toMatch(/file \d/);
+    expect(shown).toContain(text.serverLogs.thisMember);
+  }
+});
+
+test('two members without a name are told apart', () => {
+  expect(memberNames(TEXT, ['file 1', 'file 2', 'file 2.log'])).toBe('this member, the writer of log 2 and file 2.log');
 });

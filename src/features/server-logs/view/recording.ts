@@ -2,18 +2,20 @@
 import { type ClusterSetup, DEFAULT_SETUP, type Frame } from '#sim';
 import type { Micros, ObservedFrame, ObservedFrames, Report, Said } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import { fineClockOf } from './sentences.ts';
+import { capitalized, fineClockOf, memberName } from './sentences.ts';
 
 /** What a frame tells, sentence by sentence. */
 export function saidText(
   text: IncidentText,
   { says, then = [] }: Pick<ObservedFrame, 'says'> & Partial<Pick<ObservedFrame, 'then'>>,
 ): string {
-  return text.serverLogs.sentences([says, ...then].map((each) => sentenceOf(text, each)));
+  return text.serverLogs.sentences([says, ...then].map((each) => capitalized(text, sentenceOf(text, each))));
 }
 
-function sentenceOf({ serverLogs: { line, trace, event, entries } }: IncidentText, said: Said): string {
-  const { what, who, other, term, first = 0, last = 0 } = said;
+function sentenceOf(text: IncidentText, said: Said): string {
+  const { line, trace, event, entries } = text.serverLogs;
+  const { what, term, first = 0, last = 0 } = said;
+  const [who, other] = [memberName(text, said.who), memberName(text, said.other)];
   if (what === 'started') return event.started(who);
   if (what in event.ended) return event.ended[what as keyof typeof event.ended](who);
   if (what in trace) return trace[what as keyof typeof trace](who, other, entries(first, last), last);
@@ -55,7 +57,7 @@ export function recordingOf(
 ): { readonly name: string; readonly setup: ClusterSetup; readonly frames: readonly Frame[] } {
   const { stage } = text.serverLogs;
   const clock = fineClockOf(report);
-  const members = report.members.map(({ label, isMissing }) => (isMissing ? stage.noLog(label) : label));
+  const members = report.members.map(({ label, isMissing }) => (isMissing ? stage.noLog(label) : memberName(text, label)));
   const cuts = cutsOf(report, begin, frames);
   return {
     name: stage.name,

@@ -2,7 +2,7 @@
 import { INPUT_WORDS } from '#input';
 import { type FileAccount, isoTime, type Micros, type Report, type Skipped } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import { clockOf, lengthText, memberNames, withNames } from './sentences.ts';
+import { capitalized, clockOf, lengthText, memberName, memberNames, withNames } from './sentences.ts';
 
 /** Why there is no report. Undefined if there is one. */
 export function refusalText(text: IncidentText, report: Report): string | undefined {
@@ -15,11 +15,11 @@ export function refusalText(text: IncidentText, report: Report): string | undefi
 
 /** The opening of a report: the leader and the members when the logs end. */
 export function endText(text: IncidentText, report: Report, clock = clockOf(report)): string {
-  const { end: words, and, sentences } = text.serverLogs;
+  const { end: words, sentences } = text.serverLogs;
   const { state, leaders, since } = report.end;
   const leader =
     state === 'leader'
-      ? words.leader(and(leaders), leaders.length)
+      ? capitalized(text, words.leader(memberNames(text, leaders), leaders.length))
       : state === 'unknown'
         ? words.unsure
         : words.none(since ? clock(since) : '');
@@ -31,7 +31,10 @@ export function endText(text: IncidentText, report: Report, clock = clockOf(repo
 export function noFindingText(text: IncidentText, report: Report): string {
   const { serverLogs: words } = text;
   const alone = report.events.find(({ type }) => type === 'saw-no-leader');
-  if (alone !== undefined) return words.sentences([words.sawNoLeader(alone.member, clockOf(report)(alone.at)), words.cannotTell]);
+  if (alone !== undefined) {
+    const sawNoLeader = words.sawNoLeader(memberName(text, alone.member), clockOf(report)(alone.at));
+    return words.sentences([capitalized(text, sawNoLeader), words.cannotTell]);
+  }
   const hasLeader = report.leading.length > 0 && report.leading.every(({ leader }) => leader !== undefined);
   const isComplete = report.members.length > 1 && report.members.every(({ isMissing }) => !isMissing);
   if (!hasLeader || !isComplete) return words.unclear;
@@ -131,6 +134,6 @@ export function skippedText({ serverLogs: words }: IncidentText, skipped: Skippe
 /** Notes on members whose times were corrected. */
 export function clockNotes(text: IncidentText, { members }: Report): readonly string[] {
   return members.flatMap(({ label, ahead }) =>
-    ahead === 0 ? [] : text.serverLogs.clocks(label, lengthText(text, Math.abs(ahead)), ahead > 0),
+    ahead === 0 ? [] : capitalized(text, text.serverLogs.clocks(memberName(text, label), lengthText(text, Math.abs(ahead)), ahead > 0)),
   );
 }

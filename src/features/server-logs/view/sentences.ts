@@ -58,17 +58,25 @@ export function withNames(line: string, members: Report['members']): string {
   return line.replace(ID, (id) => members.find(({ ids }) => ids.includes(id))?.label ?? id);
 }
 
-/** The label of the writer of pasted lines that name no member. */
-const NAMELESS = 'file 1';
+/** The analysis labels a member by the number of its file if neither its lines nor its file have a name. */
+const NAMELESS = /^file (\d+)$/;
+
+/** Returns the name under which readers see a member. Every label must pass through here before it is shown. */
+export function memberName({ serverLogs: { thisMember, memberOfLog } }: IncidentText, label: string): string {
+  const number = NAMELESS.exec(label)?.[1];
+  if (number === undefined) return label;
+  return number === '1' ? thisMember : memberOfLog(number);
+}
 
 /** Lists members by their labels, for use in a sentence. */
-export function memberNames({ serverLogs: { and, thisMember } }: IncidentText, labels: readonly string[]): string {
-  return and(labels.map((label) => (label === NAMELESS ? thisMember : label)));
+export function memberNames(text: IncidentText, labels: readonly string[]): string {
+  return text.serverLogs.and(labels.map((label) => memberName(text, label)));
 }
 
 /** Capitalizes "this member" at the beginning of a sentence. A real name keeps its spelling. */
-function capitalized({ serverLogs: { thisMember } }: IncidentText, sentence: string): string {
-  return sentence.startsWith(thisMember) ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
+export function capitalized({ serverLogs: { thisMember, memberOfLog } }: IncidentText, sentence: string): string {
+  const isNameless = sentence.startsWith(thisMember) || sentence.replace(/\d+/, '0').startsWith(memberOfLog('0'));
+  return isNameless ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
 }
 
 const GUIDE = 'https://etcd.io/docs/v3.6/op-guide/';
@@ -137,7 +145,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     ...finding,
     who: memberNames(text, members),
     first: memberNames(text, members.slice(0, 1)),
-    second: members[1] ?? '',
+    second: memberNames(text, members.slice(1, 2)),
     isAll: members.length === finding.count,
     at: onset === undefined ? timeText(text, clock, from, range) : time.notAfter(clock(onset)),
     until: to === undefined ? '' : clock(to),
@@ -179,17 +187,17 @@ const AT_ONCE = 100_000;
 export function eventText(text: IncidentText, event: ReportedEvent, clock: Clock = fineClockOf({ isLab: false })): string {
   const { sentences, time, event: words } = text.serverLogs;
   const { at, range } = event;
-  const plain = capitalized(text, plainEventText(text, { ...event, member: memberNames(text, [event.member]) }));
+  const plain = capitalized(text, plainEventText(text, { ...event, member: memberName(text, event.member) }));
   if (range === undefined || at === 0) return plain;
   const what = event.type === 'no-leader' ? words.leaderLost : plain;
   return sentences([what, time.inexact(timeText(text, clock, at, range))]);
 }
 
 function plainEventText(text: IncidentText, event: ReportedEvent): string {
-  const { event: words, and } = text.serverLogs;
+  const { event: words } = text.serverLogs;
   switch (event.type) {
     case 'elected':
-      return words.elected(event.member, event.term, and(event.votes));
+      return words.elected(event.member, event.term, memberNames(text, event.votes));
     case 'no-leader':
       return event.lasted !== undefined && event.lasted < AT_ONCE
         ? words.replaced(event.member)
@@ -199,7 +207,7 @@ function plainEventText(text: IncidentText, event: ReportedEvent): string {
     case 'stepped-down':
       return words.steppedDown(event.member, event.isCutOff);
     case 'transfer':
-      return words.transfer(event.member, event.to);
+      return words.transfer(event.member, memberName(text, event.to));
     case 'outage':
       return words.outage(event.member, lengthText(text, event.lasted));
     case 'alarm':

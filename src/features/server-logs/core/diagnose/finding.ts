@@ -2,7 +2,7 @@
 import { countOf, type Fact, type FactOf, type Statement, type TlsProblem, untilOf } from '../facts.ts';
 import type { Leaderless } from '../leaders.ts';
 import { between, firstFrom, latestAt } from '../lists.ts';
-import { hasEarlierProcess, type Life, LONGEST_SILENCE, type TimeRange } from '../lives.ts';
+import { hasEarlierProcess, isExit, type Life, LONGEST_SILENCE, type TimeRange } from '../lives.ts';
 import type { Member } from '../members.ts';
 import type { START_FAILURES } from '../read/values.ts';
 import { type AnyWritten, type ObservedRun, type Written, written } from '../run.ts';
@@ -244,7 +244,7 @@ export function endOfLeader(run: ObservedRun, { after, from, to }: Leaderless): 
 export function isEndShown(run: ObservedRun, member: Member, life: Life): boolean {
   const { how, to = 0 } = life;
   const next = livesOf(run, member).find(({ from }) => from > life.from);
-  if (how !== 'killed' || (next !== undefined && member.files.length > 0)) return true;
+  if (how !== 'killed' || life.proof.some(isExit) || (next !== undefined && member.files.length > 0)) return true;
   const isRefused = ({ fact }: Written<'link-failed'>) => fact.why === 'refused' && run.members.of(fact.peer) === member;
   const failures = between(written(run, 'link-failed'), to - SECOND, next?.from ?? Number.POSITIVE_INFINITY, ({ fact }) => fact.at);
   // Its own log ends just then, while the others go on.

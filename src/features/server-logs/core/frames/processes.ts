@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { FrameEvent } from '#sim';
 import { placeOf } from '../facts.ts';
-import { isStart, type Life } from '../lives.ts';
+import { isExit, isStart, type Life } from '../lives.ts';
 import type { Member } from '../members.ts';
 import type { ObservedRun } from '../run.ts';
 import type { Change, Said, Step } from './step.ts';
@@ -54,6 +54,7 @@ function endOf({ label }: Member, node: NodeId, { to, how, facts, proof: [line] 
   const event: FrameEvent = { type: 'command', node, command: { type: 'crash', node }, note: undefined };
   const change: Change = ({ incarnation }) => ({ health, incarnation: Math.max(1, incarnation), lead: 0, votes: [] });
   // After a signal it still hands over what it leads.
-  const at = how === 'stopped' ? Math.max(to, facts.at(-1)?.at ?? to) : to;
-  return [{ at, node, line: line && placeOf(line), says: { what: how, who: label, other: '', term: 0 }, event, change }];
+  const at = how === 'stopped' ? Math.max(to, facts.findLast((fact) => !isExit(fact))?.at ?? to) : to;
+  const what = line !== undefined && isExit(line) ? 'exited' : how;
+  return [{ at, node, line: line && placeOf(line), says: { what, who: label, other: '', term: 0 }, event, change }];
 }

@@ -10,7 +10,7 @@ export interface Said {
   readonly what:
     | ('begin' | 'started' | Ending | Role | 'campaign' | 'asked' | 'unheard' | 'cast' | 'rejected' | 'ignored' | 'granted' | 'denied')
     | ('higher-term' | 'lower-term' | 'no-quorum' | 'follows' | 'lost-leader' | 'transfer' | 'members' | 'restored' | 'no-space')
-    | ('cut' | 'connected' | 'pre-vote' | 'no-longer-leads')
+    | ('cut' | 'connected' | 'pre-vote' | 'no-longer-leads' | 'exited')
     // Only traces tell these.
     | ('vote-request' | 'entries' | 'no-entries' | 'refuses' | 'heartbeats' | 'heartbeat' | 'alive' | 'matches' | 'no-match')
     | ('proposed' | 'change' | 'saved' | 'committed' | 'appends' | 'sends');

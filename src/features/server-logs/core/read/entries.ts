@@ -31,11 +31,21 @@ const NESTED_ENTRIES = /": ?\[ ?(?:\{ ?"|\[ ?["{\d])/;
 const JOURNAL_START = /^(?:__CURSOR=|__REALTIME_TIMESTAMP=|.{20,50} \[s=[\da-f]{32};)/;
 const JOURNAL_FIELD = /^ {0,4}([A-Z_][A-Z\d_]{0,63})=/;
 
+/** In a file with ordinary lines, a stray carriage return ends no line, so that the line numbers are those of an editor. */
+function hasBareReturns(head: string): boolean {
+  const returns = head.match(/\r(?=[^\r\n])/g)?.length ?? 0;
+  return returns > 0 && returns >= (head.match(/\n/g)?.length ?? 0);
+}
+
 export class EntrySplitter {
   readonly #handler: EntryHandler;
   /** The beginning of the file, until there is enough to inspect. */
   #head: string | undefined = '';
   readonly #splitLines = new SplitLines();
+  /** The lines end in a bare carriage return, as in the files of some terminals and of old Macs. */
+  #hasBareReturns = false;
+  /** The previous piece ended in a carriage return, whose line feed may begin the next one. */
+  #isAfterReturn = false;
   #width = 0;
   #rest = '';
   /** Lines that the next one may continue. */
@@ -54,7 +64,7 @@ export class EntrySplitter {
   }
 
   feed(piece: string): void {
-    if (this.#head === undefined) this.#split(piece);
+    if (this.#head === undefined) this.#split(this.#withLineFeeds(piece));
     else {
       this.#head += piece;
       if (this.#head.length >= HEAD) this.#inspect(this.#head);
@@ -69,10 +79,19 @@ export class EntrySplitter {
     this.#flushBlock();
   }
 
-  #inspect(head: string): void {
+  #inspect(written: string): void {
     this.#head = undefined;
+    this.#hasBareReturns = hasBareReturns(written.slice(0, HEAD));
+    const head = this.#withLineFeeds(written);
     this.#width = wrapWidth(withoutColors(head.slice(0, HEAD)));
     this.#split(head.replace(/^\ufeff/, ''));
+  }
+
+  #withLineFeeds(piece: string): string {
+    if (!this.#hasBareReturns || piece === '') return piece;
+    const text = this.#isAfterReturn && piece.startsWith('\n') ? piece.slice(1) : piece;
+    this.#isAfterReturn = piece.endsWith('\r');
+    return text.replace(/\r\n?/g, '\n');
   }
 
   #split(piece: string): void {

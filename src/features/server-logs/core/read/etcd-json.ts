@@ -90,6 +90,7 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['starting an etcd server', started],
   ['received signal; shutting down', () => ({ type: 'signal' })],
   ['closing etcd server', () => ({ type: 'closing' })],
+  ['closed etcd server', () => ({ type: 'closing' })],
   ['server error', exits],
   ['failed to verify flags', exits],
   ['published local member to cluster through raft', (fields) => published(fields.text('local-member-attributes'))],

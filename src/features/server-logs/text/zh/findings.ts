@@ -9,7 +9,7 @@ const whyItEnded = ({ reason, wouldTell }: Told) =>
   wouldTell !== ''
     ? '检查是否因内存不足被终止，或主机重启。'
     : reason === undefined
-      ? '它的日志没有说明原因：检查是否因内存不足被终止，或主机重启。'
+      ? '该进程结束前没有记录原因：检查是否因内存不足被终止，或主机重启。'
       : reason === ''
         ? '它的最后一行日志说明了原因。'
         : `它的日志最后写道：${reason}`;
