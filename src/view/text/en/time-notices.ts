@@ -21,7 +21,7 @@ export const TIME_NOTICES_EN = {
   'link.bad-step': { text: () => 'The step in this link is invalid.', wayOn: 'The run is complete, and opens at its start.' },
   forked: {
     text: (step: string) => `Forked at step ${step}: later actions were dropped.`,
-    wayOn: 'Press Play to see the new branch. Undo restores the old one; it is also listed under Time.',
+    wayOn: 'Press Play to see the new branch. Undo restores the old one; it is also listed under Breakpoints and branches.',
   },
   'nothing-to-fork': {
     text: (step: string) => `There are no actions after step ${step}, so there is nothing to drop.`,

@@ -79,7 +79,7 @@ export const TIME_NOTICES_ZH: Words<typeof TIME_NOTICES_EN> = {
   'link.left-out': { text: () => '此链接中的部分断点、书签或视图设置无法读取，或标题过长。', wayOn: '已将其忽略；运行本身是完整的。' },
   forked: {
     text: (step) => `已在第 ${step} 步分叉，后续操作已丢弃。`,
-    wayOn: '点击播放可查看新分支。撤销可恢复原分支；它也列在“时间”面板中。',
+    wayOn: '点击播放可查看新分支。撤销可恢复原分支；它也列在“断点与分支”中。',
   },
   'nothing-to-fork': {
     text: (step) => `第 ${step} 步之后没有操作，无需分叉。`,
