@@ -1,4 +1,4 @@
-# Publishes the page on GitHub Pages. It runs only when started by hand; see "Publish the page" in docs/cli.md.
+# Publishes the page on GitHub Pages. It runs only when started by hand; see docs/guide-publish.md.
 name: Publish the page
 
 on: workflow_dispatch

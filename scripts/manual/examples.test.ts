@@ -18,7 +18,7 @@ const folder = mkdtempSync(join(tmpdir(), 'flotilla-manual-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test('the pages about scenarios and lessons have examples', () => {
-  expect(EXAMPLES.map(({ path }) => path)).toEqual(expect.arrayContaining(['docs/scenarios.md', 'docs/lessons.md', 'docs/stage.md']));
+  expect(EXAMPLES.map(({ path }) => path)).toEqual(expect.arrayContaining(['docs/scenarios.md', 'docs/lessons.md', 'docs/manual-mode.md']));
 });
 
 test.each(EXAMPLES)('$path, $name', async ({ path, text }) => {

@@ -91,6 +91,6 @@ test('every page that a screen or a link of the product names exists', () => {
 test('every section that a link of the product names exists', () => {
   const links = SOURCES.flatMap((source) => [...source.matchAll(/<ManualLink page="([a-z-]+)" section="([a-z-]+)"/g)]);
   const markdown = links.map(([, page, section]) => `[link](${page}.md#${section})`);
-  expect(markdown).toContain('[link](cli.md#publish-the-page)');
+  expect(markdown).toContain('[link](etcd.md#opening-the-files-of-a-real-etcd)');
   expect(brokenLinks(parsePage('docs/sample.md', `# Links\n\n${markdown.join(' ')}`))).toEqual([]);
 });

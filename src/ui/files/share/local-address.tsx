@@ -21,7 +21,7 @@ export function LocalAddress(): ReactNode {
       </label>
       <p>
         {isInvalid ? words.invalid : words.hint}{' '}
-        <ManualLink page="cli" section="publish-the-page">
+        <ManualLink page="guide-publish">
           {words.publish}
         </ManualLink>
       </p>
