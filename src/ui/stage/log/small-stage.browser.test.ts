@@ -13,10 +13,10 @@ steps:
   put x = 2 at 1
 `;
 
-test.each([6, 9])('on a phone with %i nodes, a waiting write keeps the progress states and the dots of its tally', async (voters) => {
+test.each([6, 9])('on a phone with %i nodes, a waiting write has the dots of its tally, and no progress states', async (voters) => {
   const { scenario, frames } = runScenarioFile(readScenarioFile(waitingWrite(voters)).file);
   const { visible } = await mountStage(PHONE, scenario, { frame: frames.length - 1 });
-  expect(visible('[data-column="state"]').map(({ textContent }) => textContent)).toEqual(Array(voters - 1).fill('replicate'));
+  expect(visible('[data-column="state"]')).toEqual([]);
   // The run ends at the command, so the leader is still saving its own copy.
   expect(visible('[data-copies-of="3"] [data-state]').map(({ dataset }) => dataset.state)).toEqual([
     'pending',
