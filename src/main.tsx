@@ -13,7 +13,7 @@ import { confirmStart, openBrowserSession, type Session, startOfflineCopy, trust
 import { guardComposition } from './ui/actions/keys/composition.ts';
 import { App } from './ui/app/app.tsx';
 import { restoreFormerScreen } from './ui/app/screens/former-tab-keys.ts';
-import { watchLaboratoryRun } from './ui/app/screens/laboratory-run.ts';
+import { pageScreens } from './ui/app/screens/page-screens.ts';
 import { SCREENS } from './ui/app/screens/screen-list.ts';
 import { lazy } from './ui/controls/loading/lazy.ts';
 import { startTheme } from './ui/controls/theme.ts';
@@ -32,7 +32,7 @@ async function screen(): Promise<ReactNode> {
     const FeatureApp = lazy(app.load);
     return <FeatureApp />;
   }
-  const session = openBrowserSession(fetchProgram, watchLaboratoryRun(startRouter(SCREENS)));
+  const session = openBrowserSession(fetchProgram, startRouter(SCREENS), pageScreens());
   startCovers(session);
   followLessonRoute(session);
   restoreFormerScreen();

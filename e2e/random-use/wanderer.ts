@@ -3,15 +3,16 @@ import type { Page, Worker } from 'playwright/test';
 import { Random } from '#raft';
 import { decodeLink, isRuleName, presetScenario, presetWords, ruleById } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { header } from '../support/controls.ts';
+import { header, learn } from '../support/controls.ts';
 import { expect } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
 const RULES = ['one-vote', 'election-restriction', 'own-term-commit', 'step-down'];
 /** Each is opened once, so that its name identifies a run. */
 const SCENARIOS = ['leader-crash', 'split-vote', 'minority-partition', 'figure-8'];
+const CHALLENGE = 'challenges/01-two-leaders';
 
-type Move = 'rule' | 'close rule' | 'scenario' | 'crash' | 'Teach' | 'Present' | 'back' | 'forward' | 'reload';
+type Move = 'rule' | 'close rule' | 'scenario' | 'crash' | 'Teach' | 'Present' | 'challenge' | 'back' | 'forward' | 'reload';
 
 const WAYS_TO_A_RUN: readonly (readonly Move[])[] = [['rule', 'scenario'], ['rule'], [], ['rule', 'close rule'], ['Teach'], ['Present']];
 const WAYS_AWAY: readonly Move[] = [
@@ -35,12 +36,14 @@ interface Work {
   readonly name: string;
   /** The link without its position. */
   readonly link: string;
+  /** The link before the last command; undefined once a reload has cleared the undo history. */
+  linkAfterUndo: string | undefined;
   /** False if it is a rule's, or if the user has since asked for another run: by opening one, or by going back to one. */
   isOpenRun: boolean;
 }
 
 export class Wanderer {
-  readonly moves: Move[] = [];
+  readonly moves: string[] = [];
   readonly #page: Page;
   readonly #cluster: ClusterPage;
   readonly #random: Random;
@@ -60,6 +63,7 @@ export class Wanderer {
   async wander(round: number): Promise<void> {
     for (const move of [...WAYS_TO_A_RUN[round % WAYS_TO_A_RUN.length], 'crash'] as const) await this.#make(move);
     for (let count = 0; count < 4; count += 1) await this.#make(this.#pick(WAYS_AWAY));
+    await this.#make('challenge');
     await this.#expectWorkIsReachable();
   }
 
@@ -69,6 +73,7 @@ export class Wanderer {
 
   async #make(move: Move): Promise<void> {
     this.moves.push(move);
+    if (move === 'reload' && this.#work !== undefined) this.#work.linkAfterUndo = undefined;
     if (move === 'reload') await this.#page.reload();
     else if (move === 'back' || move === 'forward') await this.#travel(move);
     else {
@@ -76,6 +81,7 @@ export class Wanderer {
       if (move === 'rule') await this.#openRule();
       else if (move === 'close rule') await this.#closeRule();
       else if (move === 'scenario') await this.#openScenario();
+      else if (move === 'challenge') await this.#visitChallenge();
       else if (move === 'crash') await this.#crash();
       else await this.#openScreen(move);
     }
@@ -100,6 +106,15 @@ export class Wanderer {
   async #openScreen(name: 'Teach' | 'Present'): Promise<void> {
     await this.#cluster.button(name).click();
     await expect(this.#page).toHaveURL(name === 'Teach' ? /#teach/ : /screen=present/);
+  }
+
+  /** Lets a challenge take the stage, and returns to the laboratory. */
+  async #visitChallenge(): Promise<void> {
+    await this.#page.evaluate((link) => location.assign(link), `#?lesson=${CHALLENGE}`);
+    await learn(this.#page).hint.waitFor();
+    await this.#cluster.settled();
+    await header(this.#page).laboratory.click();
+    await expect(learn(this.#page).hint).toBeHidden();
   }
 
   async #showLaboratory(): Promise<void> {
@@ -139,8 +154,10 @@ export class Wanderer {
 
   /** Crashes or restarts two nodes. One would prove less, because a reload also recognizes the address before the last. */
   async #crash(): Promise<void> {
+    let linkAfterUndo = '';
     for (const node of this.#pick(['12', '23', '31'])) {
       const { hash } = new URL(this.#page.url());
+      linkAfterUndo = withoutPosition(hash);
       await this.#page.keyboard.press(node);
       await this.#page.keyboard.press('k');
       await expect.poll(() => withoutPosition(new URL(this.#page.url()).hash)).not.toBe(withoutPosition(hash));
@@ -148,7 +165,7 @@ export class Wanderer {
     }
     const link = await this.#shownLink();
     const name = nameOfRun(link);
-    this.#work = { name, link, isOpenRun: !isRuleName(name) };
+    this.#work = { name, link, linkAfterUndo, isOpenRun: !isRuleName(name) };
     if (!isRuleName(name)) await this.#expectWorkersAndDatabases();
   }
 
@@ -164,14 +181,33 @@ export class Wanderer {
     expect(names.filter((name) => name?.startsWith('flotilla/')).length, 'the run has databases').toBeGreaterThan(0);
   }
 
+  /** Invariant: Undo takes back the user's last command, if the page still knows it, and never opens the challenge's run. */
+  async #expectOwnUndo(expected: string | undefined): Promise<void> {
+    const canUndo = (await this.#cluster.root.getAttribute('data-can-undo')) === 'true';
+    this.moves.push(`check of Undo (${expected === undefined ? (canUndo ? 'any step' : 'no step') : 'the last command'})`);
+    if (expected !== undefined) expect(canUndo, 'Undo is possible').toBe(true);
+    if (!canUndo) return;
+    const before = await this.#shownLink();
+    await this.#page.keyboard.press('Control+z');
+    await this.#cluster.settled();
+    const undone = await this.#shownLink();
+    expect(['calm-election', ...SCENARIOS], 'Undo shows a run of the user').toContain(nameOfRun(undone));
+    if (expected !== undefined) expect(undone, 'Undo takes back the last command').toBe(expected);
+    await this.#page.keyboard.press('Control+y');
+    await this.#cluster.settled();
+    expect(await this.#shownLink(), 'Redo returns').toBe(before);
+  }
+
   /** Invariant: the run that the user changed last is still the laboratory's. If the user has left it, the history or the list has it. */
   async #expectWorkIsReachable(): Promise<void> {
-    const { link, isOpenRun } = this.#work as Work;
+    const { link, linkAfterUndo, isOpenRun } = this.#work as Work;
     await this.#showLaboratory();
     await this.#closeRule();
     await this.#showLaboratory();
     const shown = await this.#shownLink();
-    if (isOpenRun) return expect(shown, 'the laboratory still has the changed run').toBe(link);
+    if (isOpenRun) expect(shown, 'the laboratory still has the changed run').toBe(link);
+    await this.#expectOwnUndo(isOpenRun ? linkAfterUndo : undefined);
+    if (isOpenRun) return;
     const history = await this.#page.evaluate<string[]>('navigation.entries().map(({ url }) => new URL(url).hash)');
     if ([shown, ...history.map(withoutPosition)].includes(link)) return;
     await this.#page.keyboard.press('a');

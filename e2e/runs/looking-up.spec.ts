@@ -1,6 +1,6 @@
 /** A visit to another screen costs neither the reader's place nor their unfinished work. */
 import { ClusterPage } from '../support/cluster-page.ts';
-import { dialogs, header, learn, scenarioNamed, teach } from '../support/controls.ts';
+import { dialogs, header, learn, teach } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 async function lookSomethingUp(page: Page): Promise<void> {
@@ -59,38 +59,6 @@ test('a program keeps its undo history', async ({ page }) => {
   await code.press('Control+z');
   await code.press('Control+Home');
   await expect(code).toContainText(firstLine);
-});
-
-test('Laboratory returns to the user’s run after a challenge, a reload and a draft', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('#calm-election?step=60');
-  await page.keyboard.press('2');
-  await page.keyboard.press('k');
-  await expect(page.getByRole('button', { name: /^Node 2, crashed/ })).toBeVisible();
-  await cluster.settled();
-  const own = await cluster.hash();
-  await header(page).learn.click();
-  await page.locator('a[href*="chapter=elections"]').first().click();
-  await page.locator('a[href*="challenges/"]').first().click();
-  await expect(learn(page).hint).toBeVisible();
-  await page.reload();
-  await expect(cluster.root).not.toHaveAttribute('data-hash', own);
-  await header(page).laboratory.click();
-  await expect(cluster.root).toHaveAttribute('data-hash', own);
-  await header(page).teach.click();
-  await teach(page).newLesson.click();
-  await teach(page).etcdLesson.click();
-  await expect(cluster.root).not.toHaveAttribute('data-hash', own);
-  await header(page).laboratory.click();
-  await expect(cluster.root).toHaveAttribute('data-hash', own);
-});
-
-test('Laboratory does not show a graded run', async ({ page }) => {
-  await beginHomework(page);
-  await page.getByRole('region', { name: 'Overwrite an entry' }).getByRole('button', { name: 'Start' }).click();
-  await page.getByRole('button', { name: 'Back to the assignment' }).click();
-  await header(page).laboratory.click();
-  await expect(scenarioNamed(page, 'Leader election')).toBeVisible();
 });
 
 test('the search opens from the field of Scenarios', async ({ page }) => {

@@ -9,13 +9,14 @@ import { sharedSlot } from './keep/shared-slot.ts';
 import { onRefusal } from './refusals.ts';
 import { type AnySession, Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
+import type { Screens } from './state/screens.ts';
 import { notify } from './state/store.ts';
 import { sweepDatabases } from './workers/databases.ts';
 import { laterRoom } from './workers/later-room.ts';
 import { webLease } from './workers/lease.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
-export function openBrowserSession(loadProgram?: ProgramLoader, address: AddressBar = browserAddress()): Session {
+export function openBrowserSession(loadProgram?: ProgramLoader, address: AddressBar = browserAddress(), screens?: Screens): Session {
   const storage = browserStorage('tab');
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
@@ -29,6 +30,7 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
       pause: (): Promise<void> => (session.store.getState().status === 'opening' ? new Promise(afterMessage) : browserScheduler.pause()),
     },
     address,
+    screens,
     isNewVisit: isNewVisit(),
     slot: sharedSlot(saveSlot(storage), lease),
     lease,

@@ -4,6 +4,7 @@ import type { ProgramLoader } from '#node';
 import type { AddressBar } from './keep/address.ts';
 import type { SaveSlot } from './keep/saved.ts';
 import type { Animate, Scheduler } from './state/scheduler.ts';
+import type { Screens } from './state/screens.ts';
 import type { Lease } from './workers/lease.ts';
 import type { MachineRoom } from './workers/machines.ts';
 
@@ -18,6 +19,8 @@ export interface SessionEdges {
   readonly address: AddressBar;
   /** True if the page was loaded by following or entering an address, and not by a reload, Back or Forward. */
   readonly isNewVisit?: boolean | undefined;
+  /** Undefined: the session has no screens, and every run is the user's own. */
+  readonly screens?: Screens | undefined;
   readonly slot: SaveSlot;
   /** Undefined: nobody else can have this run. */
   readonly lease?: Lease;

@@ -11,7 +11,7 @@
  * run/       the frames, and the simulation that extends them
  * playback/  the playhead, its pacing and breakpoints
  * history/   undo, redo and branches
- * opening/   opening presets and links, and restoring after a reload
+ * opening/   opening presets and links, restoring after a reload, and keeping the user's run from other screens
  * compare/   a second run beside the open one
  * keep/      the address bar and the saved state
  * workers/   nodes in workers, and their databases
@@ -74,6 +74,7 @@ export { isSameRun, lastBoot, lastCommonFrame } from './run/acts.ts';
 export { loadTransfer } from './run/load-transfer.ts';
 export type { Mark, MarkType } from './run/marks.ts';
 export { trustOwnScripts } from './script-addresses.ts';
+export type { OpenScreen, Screens } from './state/screens.ts';
 export type { ListedBreakpoint, Notice, Opening, OriginalSlide, Selection, SessionState, SlidePlace } from './state/store.ts';
 export { isMoving, SPEED } from './state/store.ts';
 export { randomName } from './workers/databases.ts';

@@ -8,6 +8,7 @@ import { saveSlot } from './keep/saved.ts';
 import type { SimulatedRun } from './run/simulated-run.ts';
 import { Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
+import type { Screens } from './state/screens.ts';
 import type { DiskFiles, MachineRoom } from './workers/machines.ts';
 
 export interface Desk {
@@ -55,6 +56,7 @@ interface DeskOptions {
   readonly storage?: RunStore;
   readonly room?: MachineRoom;
   readonly breath?: Scheduler;
+  readonly screens?: Screens;
 }
 
 export async function openDesk(options: DeskOptions = {}): Promise<Desk> {
@@ -82,6 +84,7 @@ export function beginDesk(options: DeskOptions): Desk {
     },
     breath: options.breath ?? testBreath,
     address,
+    screens: options.screens,
     isNewVisit: options.isNewVisit,
     slot: saveSlot(options.storage ?? memoryStorage()),
     loadProgram: fetchProgram,

@@ -17,6 +17,7 @@ import { Keeper } from './keep/keeper.ts';
 import { Links, NotFetched } from './keep/links.ts';
 import { linkContentOf, placeOf } from './opening/link-state.ts';
 import { Opener, type OpenOptions } from './opening/opener.ts';
+import { OwnRun } from './opening/own-run.ts';
 import { Startup } from './opening/startup.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
 import { RunLookahead } from './playback/lookahead.ts';
@@ -32,6 +33,7 @@ import { RegionRun } from './run/region-run.ts';
 import { RunQueries } from './run/run-queries.ts';
 import { UserPrograms } from './run/user-programs.ts';
 import { Bookmarks } from './state/bookmarks.ts';
+import { ONLY_LABORATORY } from './state/screens.ts';
 import {
   createSessionStore,
   notify,
@@ -65,6 +67,7 @@ export class Session extends RunQueries {
   readonly #stepper: Stepper;
   readonly #history: History;
   readonly #opener: Opener;
+  readonly #ownRun: OwnRun;
 
   constructor(edges: SessionEdges) {
     super(edges.breath);
@@ -92,14 +95,23 @@ export class Session extends RunQueries {
     this.#player = player;
     this.#stepper = new Stepper({ run, player, lookahead, store, queue, publish });
     this.#history = new History(this.run, this.#player, this.store);
-    const opening = { session: this, edges, links: this.#links, keeper: this.#keeper, run, player, history: this.#history, publish };
+    const screens = edges.screens ?? ONLY_LABORATORY;
+    const ownsRun = (): boolean => this.#ownsRun();
+    const shared = { session: this, screens, links: this.#links, keeper: this.#keeper, run, history: this.#history };
+    const ownRun = new OwnRun({ ...shared, runStore: edges.slot.runs, ownsRun }, edges.address.read() !== '');
+    this.#ownRun = ownRun;
+    const opening = { ...shared, edges, player, ownRun, publish };
     this.#opener = new Opener({ ...opening, change: (task) => this.#change(task) });
-    const startup = new Startup({ ...opening, opener: this.#opener, ownsRun: () => this.#ownsRun() });
+    const startup = new Startup({ ...opening, opener: this.#opener, ownsRun });
     this.parts = { run, player, stepper: this.#stepper, history: this.#history, queue, scheduler, loadProgram, publish };
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
       edges.address.onChange((...change) => void this.#opener.followAddress(...change)),
+      screens.onChange(() => {
+        const screen = screens.current();
+        void queue.enqueue(() => ownRun.follow(screen));
+      }),
       edges.address.onLeave?.(() => this.#keeper.flush()) ?? (() => {}),
     ];
     edges.lease?.onTaken(() => void this.#queue.enqueue(() => startup.takeOver()));
@@ -257,7 +269,7 @@ export class Session extends RunQueries {
     return this.#change(async () => {
       // A compared branch must have the latest command before its revision is stored.
       await this.#player.partner?.update();
-      await this.#history.undo();
+      await (!this.#history.canUndo() && this.#ownRun.isReachedByUndo() ? this.#ownRun.restore() : this.#history.undo());
     });
   }
 
@@ -452,8 +464,10 @@ export class Session extends RunQueries {
     const cursor = this.#player.cursor();
     this.store.batch(() => {
       showRegion(this.run, this.#player, this.#stepper, this.store);
-      const history = { canUndo: this.#history.canUndo(), canRedo: this.#history.canRedo(), isChanged: this.#history.isChanged() };
-      update(this.store, { isAtStart: this.#opener.trackStart(), cursor, head, ...history, name, seed, acts: acts.length });
+      const canUndo = this.#history.canUndo() || this.#ownRun.isReachedByUndo();
+      const history = { canUndo, canRedo: this.#history.canRedo(), isChanged: this.#history.isChanged() };
+      const opened = { isAtStart: this.#opener.trackStart(), isOwnRunSetAside: this.#ownRun.isSetAside() };
+      update(this.store, { ...opened, cursor, head, ...history, name, seed, acts: acts.length });
     });
     this.#keep();
   }

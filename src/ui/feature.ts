@@ -55,7 +55,10 @@ export interface FeatureScreen extends ScreenRoute {
   readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };
   /** Students do graded work here, so the header offers no controls for lecturers, also in a lesson that this screen opens. */
   readonly isForStudents?: true;
-  /** The screen opens a run of its own in place of the user's. Laboratory then returns to the user's run. */
+  /**
+   * Nothing that happens on this screen changes the user's run, not even before the screen has opened a run of its own. Without this, the
+   * screen shows the user's run, and its commands stay in that run. In both cases, Laboratory never shows a run that the screen has opened.
+   */
   readonly replacesRun?: boolean;
   readonly load?: () => Promise<ComponentType>;
 }

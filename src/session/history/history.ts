@@ -4,11 +4,18 @@ import { type Decoded, framesOfActs, type LinkContent, type Scenario } from '#sc
 import type { RunPosition } from '../playback/partner.ts';
 import type { Player } from '../playback/player.ts';
 import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
-import type { LiveRun } from '../run/live-run.ts';
+import type { LiveRun, OnCancel } from '../run/live-run.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
 import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
 import { NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, trimLost, undo } from './revisions.ts';
 import { bookmarksAfterMove, sharedBookmarks } from './scene-rule.ts';
+
+/** A run with its undo steps and its branches. */
+export interface HistorySnapshot {
+  readonly current: Revision;
+  readonly revisions: Revisions;
+  readonly isChanged: boolean;
+}
 
 /**
  * Invariants:
@@ -158,7 +165,7 @@ export class History {
     const [scenario, before] = [this.#run.scenario(), this.current()];
     const acts = actsUpTo(scenario, before.cursor);
     if (acts.length === scenario.acts.length) return stop(this.#store, 'nothing-to-fork', `${before.cursor}`);
-    await this.#rebuild({ ...scenario, acts }, before.cursor, () => {
+    await this.#rebuild({ ...scenario, acts }, before.cursor, 'discard', () => {
       this.recordCommands(before);
       this.#player.show(before.cursor, before.now);
       stop(this.#store, 'forked', `${before.cursor}`);
@@ -191,14 +198,47 @@ export class History {
     this.#revisions = { past, future: [], lost };
   }
 
-  async #travel(step: ReturnType<typeof undo>, onArrival?: () => void): Promise<void> {
+  snapshot(): HistorySnapshot {
+    return { current: this.current(), revisions: this.#revisions, isChanged: this.isChanged() };
+  }
+
+  /** Forgets all undo steps and branches. */
+  clear(): void {
+    this.#revisions = NO_REVISIONS;
+    this.#restored = undefined;
+    update(this.#store, { replacedCommands: 0 });
+  }
+
+  /** Replaces the run and its history by a snapshot. The user cannot cancel this. `onArrival` runs before the store's listeners do. */
+  returnTo({ current: target, revisions, isChanged }: HistorySnapshot, onArrival: () => void): Promise<void> {
+    const arrive = (): void => {
+      if (isChanged) this.markChanged();
+      onArrival();
+    };
+    return this.#travel({ target, revisions }, arrive, 'ignore');
+  }
+
+  /**
+   * Rewrites the history as if the open run had been opened from the snapshot's run, or first of all if there is none. The open run keeps
+   * its own undo steps and branches, and any other runs are forgotten.
+   */
+  continueAfter(earlier: HistorySnapshot | undefined): void {
+    const { runId } = this.#store.getState();
+    if (earlier?.current.runId === runId) return;
+    const before = earlier === undefined ? NO_REVISIONS : record(earlier.revisions, earlier.current);
+    const ofOpenRun = (list: readonly Revision[]): readonly Revision[] => list.filter((revision) => revision.runId === runId);
+    const { past, future, lost } = this.#revisions;
+    this.#revisions = { past: [...before.past, ...ofOpenRun(past)], future: ofOpenRun(future), lost: [...before.lost, ...ofOpenRun(lost)] };
+  }
+
+  async #travel(step: ReturnType<typeof undo>, onArrival?: () => void, onCancel: OnCancel = 'discard'): Promise<void> {
     if (step === undefined) return;
     const { runId, scenario, head, cursor, now, original, versus, replacedCommands, firstReplaced } = step.target;
     const current = this.current();
     const bookmarks = runId === current.runId ? bookmarksAfterMove(current, step.target) : step.target.bookmarks;
     // A notice describes the revision that is being left.
     update(this.#store, { notice: null });
-    await this.#rebuild(scenario, head, () => {
+    await this.#rebuild(scenario, head, onCancel, () => {
       this.#revisions = step.revisions;
       this.#restored = step.target;
       update(this.#store, { original, versus, versusStep: null, replacedCommands, firstReplaced, bookmarks });
@@ -213,8 +253,8 @@ export class History {
   }
 
   /** Builds the scenario and publishes it with `publish`. Nothing changes if the build is cancelled. */
-  async #rebuild(scenario: Scenario, head: number, publish: () => void): Promise<void> {
-    const rebuilt = await this.#run.make(scenario, head, 'discard');
+  async #rebuild(scenario: Scenario, head: number, onCancel: OnCancel, publish: () => void): Promise<void> {
+    const rebuilt = await this.#run.make(scenario, head, onCancel);
     if (rebuilt === undefined) return;
     this.#run.take(rebuilt, publish);
     if (this.#run.isLive()) this.#run.goLive();

@@ -1,5 +1,5 @@
 /** Keeps the address bar and the save in step with what the session shows, without spamming either. */
-import type { Bookmark, LinkedLesson, Scenario, SetBreakpoint, StageView } from '#scenario';
+import type { Bookmark, LinkContent, LinkedLesson, Scenario, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
 import { attemptNow } from '../attempt.ts';
 import type { Branch } from '../history/branches.ts';
@@ -165,6 +165,15 @@ export class Keeper {
     return address?.replace(/[?&]step=.*$/, '') === this.#link?.fragment ? undefined : address;
   }
 
+  /** Returns the address of the present place without its lesson, and writes it nowhere. Undefined if it cannot be made. */
+  async addressOfRun(): Promise<string | undefined> {
+    const place = this.#place;
+    if (place === undefined) return undefined;
+    const content = { ...linkContentOf(place), lesson: undefined };
+    const fragment = await this.#links.encodeAddress(content, this.#slot.runs, this.#link?.fragment ?? '').catch(() => undefined);
+    return fragment && withStep(fragment, place);
+  }
+
   /** Returns whether `fragment` is the address of the present place. */
   async describes(fragment: string): Promise<boolean> {
     await this.#encoding;
@@ -183,19 +192,16 @@ export class Keeper {
   }
 
   async #encode(place: Place): Promise<void> {
-    const { scenario, region, view, versus, breakpoints, bookmarks, lesson, title } = place;
     const followed = this.#followed;
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const [original] = place.original ? await this.#links.encodeBranches([place.original]).catch(() => []) : [];
     const at = this.#turns(place) ? '' : (followed ?? this.#link?.fragment ?? this.#address.read());
-    const fragment = await this.#links
-      .encodeAddress({ scenario, step: undefined, region, view, versus, breakpoints, bookmarks, lesson, title }, this.#slot.runs, at)
-      .catch(() => {
-        void this.#links
-          .whenAvailable(scenario.name)
-          .then(() => (this.#place && sameLink(place, this.#place) ? this.#encode(place) : undefined));
-        return null;
-      });
+    const fragment = await this.#links.encodeAddress(linkContentOf(place), this.#slot.runs, at).catch(() => {
+      void this.#links
+        .whenAvailable(place.scenario.name)
+        .then(() => (this.#place && sameLink(place, this.#place) ? this.#encode(place) : undefined));
+      return null;
+    });
     if (fragment === null || this.#place === undefined || !sameLink(place, this.#place)) return;
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
@@ -229,6 +235,11 @@ export class Keeper {
     this.#isDisposed = true;
     this.flush();
   }
+}
+
+/** Returns all that a link holds but the step. */
+function linkContentOf({ scenario, region, view, versus, breakpoints, bookmarks, lesson, title }: Place): LinkContent {
+  return { scenario, step: undefined, region, view, versus, breakpoints, bookmarks, lesson, title };
 }
 
 /** Compares all that a link holds but the step, and the original that is saved with it. */

@@ -9,8 +9,10 @@ import type { Player } from '../playback/player.ts';
 import { isRecorded } from '../run/act-limits.ts';
 import { isEarlierState, lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
+import type { OpenScreen, Screens } from '../state/screens.ts';
 import { enterRun, notify, SPEED, stop } from '../state/store.ts';
 import { applyLinkContent, type LinkTarget } from './link-state.ts';
+import type { OwnRun } from './own-run.ts';
 
 /** The parts of a session that opening a run uses. */
 export interface OpenerContext {
@@ -23,6 +25,8 @@ export interface OpenerContext {
   readonly run: RegionRun;
   readonly player: Player;
   readonly history: History;
+  readonly screens: Screens;
+  readonly ownRun: OwnRun;
   /** Queues a task that changes the run. The task is refused while another tab owns the run. */
   readonly change: (task: () => Promise<void> | void) => Promise<void>;
   /** Publishes the position to the store, the address bar and the saved state. */
@@ -37,6 +41,8 @@ export interface OpenOptions {
 }
 
 interface ReplaceOptions extends OpenOptions {
+  /** The screen on which the run was asked for. It is missing if the run derives from the open one, and thus has the same owner. */
+  readonly screen?: OpenScreen;
   /** The new run is a change of the open one, so a slide keeps its original. */
   readonly isChange?: boolean;
   readonly keepsTitle?: boolean;
@@ -50,7 +56,7 @@ interface ReplaceOptions extends OpenOptions {
  * Invariants:
  * - Only the latest request counts. A newer one cancels the build of an earlier one, which then changes nothing.
  * - The open run stays until its replacement has been built, and the store then changes in one batch.
- * - Each replacement is one undo step.
+ * - Each replacement is one undo step, unless it gives the stage to another screen (`OwnRun`).
  */
 export class Opener {
   readonly #context: OpenerContext;
@@ -65,31 +71,34 @@ export class Opener {
 
   /** Opens the same preset or cluster with another random seed. */
   reseed(seed: number): Promise<void> {
-    return this.#requestWithBrowserEntry(async () => {
+    return this.#requestWithBrowserEntry(async (screen) => {
       const { run, links } = this.#context;
       const scenario = run.scenario();
       const { versus } = this.#context.session.store.getState();
-      return this.#replace((await links.presetScenario(scenario.name, seed)) ?? { ...scenario, seed, acts: [] }, undefined, { versus });
+      const reseeded = (await links.presetScenario(scenario.name, seed)) ?? { ...scenario, seed, acts: [] };
+      return this.#replace(reseeded, undefined, { screen, versus });
     });
   }
 
   openPreset(id: string): Promise<void> {
-    return this.#requestWithBrowserEntry(async () => {
+    return this.#requestWithBrowserEntry(async (screen) => {
       const { session, links } = this.#context;
       const scenario = await links.presetScenario(id, undefined);
-      return scenario === undefined ? notify(session.store, 'unknown-preset', id) : this.#replace(scenario, undefined);
+      return scenario === undefined ? notify(session.store, 'unknown-preset', id) : this.#replace(scenario, undefined, { screen });
     });
   }
 
   openLink(fragment: string): Promise<void> {
-    return this.#requestWithBrowserEntry(async () => void (await this.#openLink(fragment, true)));
+    return this.#requestWithBrowserEntry(async (screen) => void (await this.#openLink(fragment, screen, true)));
   }
 
   openScenario(scenario: Scenario, step: FrameNumber | undefined, { addsBrowserEntry = true, versus }: OpenOptions): Promise<void> {
     if (addsBrowserEntry) this.#context.edges.address.willPush?.();
     // Within a user's lesson the previous address would reopen the lesson, so an entry for it would trap the Back button.
     const isInLesson = (): boolean => this.#context.session.store.getState().lesson !== null;
-    return this.#request(() => this.#replace(scenario, step, { addsBrowserEntry: addsBrowserEntry && !isInLesson(), versus }));
+    return this.#request((screen) =>
+      this.#replace(scenario, step, { screen, addsBrowserEntry: addsBrowserEntry && !isInLesson(), versus }),
+    );
   }
 
   /** Like `openScenario`, except that a slide keeps its original. A string is the id of a preset. */
@@ -144,14 +153,18 @@ export class Opener {
    * A link that cannot be read stays in the address bar, where the user can correct it.
    */
   followAddress(fragment: string, isRevisit = false, isOfOpenRun = false): Promise<void> {
-    return this.#request(async () => {
-      const { keeper, publish } = this.#context;
+    const { keeper, screens, ownRun, publish } = this.#context;
+    return this.#enqueueLatest(async () => {
+      // The page learns of the entry's screen only after the session has been told of its run.
+      const screen = screens.current();
+      const isOwnRun = isRevisit && screen.stage !== 'replaces' && (await this.#describesRunSetAside(fragment));
+      await (isOwnRun ? ownRun.restore() : ownRun.follow(screen));
       keeper.release(fragment);
       // Coming back from a screen that hid the run must not reopen it, which would drop its selection and its later frames.
-      if (isRevisit && (await keeper.describes(fragment))) return;
+      if (isOwnRun || (isRevisit && (await keeper.describes(fragment)))) return;
       let isOpen = false;
       try {
-        isOpen = (isOfOpenRun && (await this.#keepNewerWork(fragment))) || (await this.#openLink(fragment, false));
+        isOpen = (isOfOpenRun && (await this.#keepNewerWork(fragment))) || (await this.#openLink(fragment, screen, false));
       } finally {
         if (!isOpen && fragment !== '') keeper.hold(fragment);
       }
@@ -159,6 +172,14 @@ export class Opener {
       await keeper.ready();
       keeper.flush();
     });
+  }
+
+  /** Returns true if an entry of the browser's history was made for the user's run, which another screen has replaced since. */
+  async #describesRunSetAside(fragment: string): Promise<boolean> {
+    const { edges, links, ownRun } = this.#context;
+    if (!ownRun.isSetAside()) return false;
+    const link = await links.decodeAddress(fragment, edges.slot.runs);
+    return link.ok && ownRun.continues(link.value.scenario);
   }
 
   /**
@@ -183,13 +204,23 @@ export class Opener {
   }
 
   /** Like `#request`, for a run that gets its own entry in the browser's history. */
-  #requestWithBrowserEntry(task: () => Promise<void>): Promise<void> {
+  #requestWithBrowserEntry(task: (screen: OpenScreen) => Promise<void>): Promise<void> {
     this.#context.edges.address.willPush?.();
     return this.#request(task);
   }
 
-  /** Queues a task that opens a run, and cancels any pending open. */
-  #request(task: () => Promise<void>): Promise<void> {
+  /** Queues a task that opens a run for the screen that is open now. The user may have left that screen by the time that the task runs. */
+  #request(task: (screen: OpenScreen) => Promise<void>): Promise<void> {
+    const { screens, ownRun } = this.#context;
+    const screen = screens.current();
+    return this.#enqueueLatest(async () => {
+      await ownRun.follow(screen);
+      await task(screen);
+    });
+  }
+
+  /** Queues a task that opens a run, and cancels any earlier one. */
+  #enqueueLatest(task: () => Promise<void>): Promise<void> {
     this.#context.run.cancelBuild('outdated');
     this.#requestCount += 1;
     const isLatest = this.watchForOtherRequests();
@@ -203,21 +234,24 @@ export class Opener {
   }
 
   /** Returns false if the link cannot be read. */
-  async #openLink(fragment: string, addsBrowserEntry: boolean): Promise<boolean> {
+  async #openLink(fragment: string, askedOn: OpenScreen, addsBrowserEntry: boolean): Promise<boolean> {
     const { session, edges, links } = this.#context;
     const link = await links.decodeAddress(fragment, edges.slot.runs);
     if (!link.ok) {
       notify(session.store, `kept.link.${link.problem.code}`, link.problem.detail);
       return false;
     }
-    await this.#replace(link.value.scenario, link.value.step, { addsBrowserEntry, onOpen: () => applyLinkContent(session, link.value) });
+    const { scenario, step, lesson } = link.value;
+    // A link that holds a lesson opens the lesson's screen as soon as it is in the address bar, so its run is not the user's.
+    const screen: OpenScreen = addsBrowserEntry && lesson !== undefined ? { ...askedOn, stage: 'replaces' } : askedOn;
+    await this.#replace(scenario, step, { screen, addsBrowserEntry, onOpen: () => applyLinkContent(session, link.value) });
     return true;
   }
 
   /** Builds a scenario on the main thread, and shows it at `step` in place of the open run. */
   async #replace(scenario: Scenario, step: FrameNumber | undefined, options: ReplaceOptions = {}): Promise<void> {
-    const { session, keeper, run, history, publish } = this.#context;
-    const { addsBrowserEntry = true, isChange = false, onOpen } = options;
+    const { session, keeper, run, history, ownRun, publish } = this.#context;
+    const { screen, addsBrowserEntry = true, isChange = false, onOpen } = options;
     session.store.setState({ playing: false, notice: null });
     const before = history.current();
     const isOtherScenario = scenario.name !== run.scenario().name;
@@ -225,11 +259,12 @@ export class Opener {
     const built = await run.make(scenario, firstFrame, 'keep-partial');
     if (built === undefined) return;
     if (addsBrowserEntry) await keeper.turnPage();
+    const isUndoStep = screen === undefined || ownRun.beforeOpening(screen);
     run.take(built, () => {
       this.#resetChoices(isOtherScenario, options);
       run.restLocally();
       if (isChange) history.recordChange(before);
-      else history.record(before);
+      else if (isUndoStep) history.record(before);
       this.assignRunId();
       // `recordChange` has marked the earlier id.
       if (isChange) history.markChanged();

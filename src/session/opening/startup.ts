@@ -39,10 +39,12 @@ export class Startup {
 
   /** Opens the first run. If that fails because code cannot be downloaded, the address is opened again once the code is available. */
   async openFirstRun(): Promise<void> {
+    const { edges, links, keeper, opener, screens, ownRun } = this.#context;
+    const screen = screens.current();
     try {
       await this.#restoreOrOpenAddress();
+      await ownRun.follow(screen);
     } catch (error) {
-      const { edges, links, keeper, opener } = this.#context;
       const address = edges.address.read();
       const isStillWanted = opener.watchForOtherRequests();
       // Recovery may need a reload, which must find the link.

@@ -23,7 +23,7 @@ const LONG = 500;
 const REPORT_EVERY = 100;
 
 /** What happens when the user stops a build: the frames made so far are used, they are discarded, or the request is ignored. */
-type OnCancel = 'keep-partial' | 'discard' | 'ignore';
+export type OnCancel = 'keep-partial' | 'discard' | 'ignore';
 
 export class LiveRun implements Run {
   readonly #store: SessionStore;

@@ -103,6 +103,8 @@ export interface SessionState {
   readonly isAtStart: boolean;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
+  /** Another screen has the stage, and the user's own run waits with its undo history. */
+  readonly isOwnRunSetAside: boolean;
   /** The user has changed this run since it was opened, and no other run after it. */
   readonly isChanged: boolean;
   /** How many later commands the latest command has replaced. The next undo restores them; any other undo step resets the count. */
@@ -165,6 +167,7 @@ export function createSessionStore(): SessionStore {
     isAtStart: false,
     canUndo: false,
     canRedo: false,
+    isOwnRunSetAside: false,
     isChanged: false,
     replacedCommands: 0,
     firstReplaced: undefined,

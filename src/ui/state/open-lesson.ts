@@ -37,6 +37,9 @@ interface State {
 
 const SCREEN = 'lesson';
 
+/** As the `data` of the laboratory's route, this keeps the run that is on the stage. Otherwise the user's own run returns. */
+export const TAKE_OVER_RUN: unique symbol = Symbol('take over the run');
+
 const store = create<State>(() => ({ open: null, left: null, isOtherRun: false }));
 
 export function useLesson(): State {
@@ -95,7 +98,7 @@ export function leaveLesson(): void {
   if (!showsLesson(route)) return;
   const { host, item: _item, from: _from, ...parameters } = route.parameters;
   store.getState().open?.host?.onLeave?.();
-  navigate(host === undefined ? LAB : { screen: host, parameters });
+  navigate(host === undefined ? { ...LAB, data: TAKE_OVER_RUN } : { screen: host, parameters });
 }
 
 /** Stops offering the way back to the lesson that was left. */

@@ -1,6 +1,7 @@
 /** The state of the panel: the user's programs, and what Run and Check have done. It outlives the panel, so a check continues behind other tabs. */
 
 import { create } from 'zustand';
+import { currentRoute } from '#page/route.ts';
 import { useWorkStore, workStore } from '#page/work/store.ts';
 import { possibilityOf, type Scenario } from '#scenario';
 import type { Session } from '#session';
@@ -198,6 +199,12 @@ async function attempt(
   update({ isBusy: false, progress: undefined });
 }
 
+/** Work that ends after the user has left must not replace the run of another screen. */
+function isCodeOpen(): boolean {
+  const { screen, parameters } = currentRoute();
+  return (parameters.from ?? screen) === 'code';
+}
+
 interface RunOptions {
   /** A run whose commands are repeated up to `step`, which by default is the step that is shown. */
   readonly recorded?: Scenario;
@@ -213,7 +220,7 @@ export function run(session: Session, { recorded, step, given }: RunOptions): Pr
     const plain: ClusterSetup = isPaperVariant(id) ? paperCluster(given, snapshots) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
     const fresh = snapshots ? { ...plain, snapshots, snapshotEvery: SNAPSHOT_EVERY } : plain;
     const [program, cluster] = await Promise.all([sandboxedProgram(source), clusterForProgram(source, recorded?.cluster ?? fresh, signal)]);
-    if (signal.aborted) return;
+    if (signal.aborted || !isCodeOpen()) return;
     const scenario: Scenario = { version: 1, name: 'own-raft', seed: 1, acts: [], ...recorded, cluster };
     await session.openProgram(
       scenario,
@@ -253,8 +260,8 @@ export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): 
     if (fault === undefined) retries.delete(start);
     else retries.set(start, fault.retry);
     const [problem] = problemsOf(report);
-    if (problem !== undefined) await openFinding(session, text, begun, problem);
-    else if (isExercise(id)) programs.markSolved(id);
+    if (problem === undefined && isExercise(id)) programs.markSolved(id);
+    if (problem !== undefined && isCodeOpen()) await openFinding(session, text, begun, problem);
   });
 }
 

@@ -15,7 +15,7 @@ import { Examples } from './examples.tsx';
 import { LINK_PARAMETER, reopen, useIncident } from './incident.ts';
 import { Intake } from './intake.tsx';
 import { Observed } from './observed.tsx';
-import { Replayed, useEarlierRun } from './replay.tsx';
+import { Replayed } from './replay.tsx';
 import { ReportPage } from './report.tsx';
 import styles from './server-logs.module.css';
 
@@ -67,7 +67,6 @@ export function ReplayScreen(): ReactNode {
   const text = useWords(LOGS_WORDS);
   const report = useReport();
   const [main] = report?.findings ?? [];
-  useEarlierRun(report?.replay?.scenario.name);
   return (
     <ScreenAside label={text.serverLogs.title} isNarrow>
       <div className={styles.panel}>

@@ -1,7 +1,4 @@
 /** The incident in the simulator: an ordinary run, with the faults as bookmarks. */
-import { useEffect } from 'react';
-import { currentRoute } from '#page/route.ts';
-import type { Session } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Note } from '#ui/kit/pages.ts';
@@ -22,27 +19,6 @@ function useFaultText(report: Report): (fault: ReplayedFault) => string {
   const text = useWords(LOGS_WORDS);
   const clock = clockOf(report);
   return ({ at, type, members }) => `${clock(at)} ${text.serverLogs.replay.fault[type](memberNames(text, members))}`;
-}
-
-/** Reopens the user's own run when they return from the replay to the report, so that the laboratory is as they left it. */
-export function useEarlierRun(replayName: string | undefined): void {
-  const session = useSession();
-  useEffect(
-    () => () => {
-      if (replayName !== undefined && currentRoute().screen === 'log-analysis') void undoReplay(session, replayName);
-    },
-    [session, replayName],
-  );
-}
-
-async function undoReplay(session: Session, replayName: string): Promise<void> {
-  session.pause();
-  while (session.scenario().name === replayName && session.store.getState().canUndo) {
-    const before = session.scenario();
-    await session.undo();
-    // A tab that only watches the run cannot undo.
-    if (session.scenario() === before) return;
-  }
 }
 
 export function PlayButton({ report, replay }: ReplayProps) {

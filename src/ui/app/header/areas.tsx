@@ -1,17 +1,15 @@
 /** The four areas of the page. They have the same places on every screen, and the current one is marked. */
 import type { ReactNode } from 'react';
-import { useRoute } from '#page/route.ts';
+import { navigate, useRoute } from '#page/route.ts';
 import { Button } from '../../controls/button.tsx';
 import type { FeatureScreen } from '../../feature.ts';
-import { useSession, useText } from '../../session-context.tsx';
-import { openScreen } from '../screens/laboratory-run.ts';
+import { useText } from '../../session-context.tsx';
 import { AREA_SCREENS, areaOf, LAB_SCREEN, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
 import { ToolsMenu } from './tools-menu.tsx';
 import styles from './top-bar.module.css';
 
 export function Areas({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { language, screen: words } = useText();
-  const session = useSession();
   const isStudent = useIsStudentScreen();
   const current = areaOf(screenNamed(useRoute().parameters.host ?? screen.name));
   // In the laboratory, the run of a graded lesson would play on to its answers.
@@ -20,7 +18,7 @@ export function Areas({ screen }: { readonly screen: FeatureScreen }): ReactNode
     <nav className={styles.areas} aria-label={words.name} data-paper="no">
       {AREA_SCREENS.map((name) => (
         <div key={name} data-current={name === current} data-hidden={isWithheld(name)}>
-          <Button kind="plain" aria-current={name === current} onClick={() => openScreen(session, name)}>
+          <Button kind="plain" aria-current={name === current} onClick={() => navigate({ screen: name })}>
             {screenNamed(name).title[language]}
           </Button>
         </div>

@@ -1,13 +1,12 @@
 /** The Tools menu: the other screens. In a compact header it also holds the header's buttons and the settings. */
 import type { ReactNode } from 'react';
-import { LAB } from '#page/route.ts';
+import { LAB, navigate } from '#page/route.ts';
 import { Icon } from '../../controls/icon.tsx';
 import { Menu, MenuItem } from '../../controls/menu.tsx';
 import type { FeatureScreen } from '../../feature.ts';
-import { useSession, useText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { present } from '../../state/presenting.ts';
-import { openScreen } from '../screens/laboratory-run.ts';
 import { AREA_SCREENS, SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
 import { SettingsItems } from './settings-menu.tsx';
 
@@ -17,7 +16,6 @@ const LISTED = SCREENS.filter(({ name, listedAs, parent }) => listedAs !== undef
 
 export function ToolsMenu({ screen, isCompact }: { readonly screen: FeatureScreen; readonly isCompact: boolean }): ReactNode {
   const { layout, language, palette, screen: words } = useText();
-  const session = useSession();
   const isStudent = useIsStudentScreen();
   const { tools } = layout.menus;
   const screens = LISTED.filter(({ name }) => (isCompact ? !(isStudent && name === 'teach') : !AREA_SCREENS.includes(name)));
@@ -37,7 +35,7 @@ export function ToolsMenu({ screen, isCompact }: { readonly screen: FeatureScree
         </>
       )}
       {screens.map(({ name, title, listedAs }) => (
-        <MenuItem key={name} title={title[language]} about={listedAs?.[language]} onClick={() => openScreen(session, name)} />
+        <MenuItem key={name} title={title[language]} about={listedAs?.[language]} onClick={() => navigate({ screen: name })} />
       ))}
       {isCompact && (
         <>

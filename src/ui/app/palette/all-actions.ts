@@ -1,5 +1,6 @@
 /** Every action of the page: the shortcuts, and one action for each panel, setting, export and node. */
 
+import { navigate } from '#page/route.ts';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { type Catalogue, MESSAGE_NAMINGS } from '#view/text';
@@ -15,7 +16,6 @@ import { LANGUAGE_CHOICES, setLanguage } from '../../state/language/language.ts'
 import { setMessageNaming } from '../../state/language/message-naming.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { openTab, panelWords, TAB_NAMES } from '../../tabs.ts';
-import { openScreen } from '../screens/laboratory-run.ts';
 import { SCREENS } from '../screens/screen-list.ts';
 import { MENU_ACTIONS, OPTION_ACTIONS } from './menu-actions.ts';
 
@@ -53,7 +53,7 @@ const SCREEN_ACTIONS: readonly Action[] = SCREENS.flatMap(({ name, title, listed
     : {
         label: ({ language }) => title[language],
         keywords: ({ language }) => listedAs[language],
-        run: ({ session }) => openScreen(session, name),
+        run: () => navigate({ screen: name }),
       },
 );
 

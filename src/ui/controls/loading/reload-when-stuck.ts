@@ -27,9 +27,9 @@ export function reloadWhenStuck(session: Session): () => void {
 }
 
 function isRestorable(session: Session): boolean {
-  const { playing, canUndo, canRedo, breakpoints, bookmarks } = session.store.getState();
+  const { playing, canUndo, canRedo, isOwnRunSetAside, breakpoints, bookmarks } = session.store.getState();
   // The undo history is never saved, and marks are not saved while the link codec is missing.
-  const hasRunState = playing || canUndo || canRedo || breakpoints.length + bookmarks.length > 0;
+  const hasRunState = playing || canUndo || canRedo || isOwnRunSetAside || breakpoints.length + bookmarks.length > 0;
   return !hasRunState && !document.fullscreenElement && isWritable('local') && workStore.unsavedKeys().length === 0;
 }
 

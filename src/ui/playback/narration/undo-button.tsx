@@ -7,18 +7,23 @@ import { TIME_ACTIONS } from '../../actions/time-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { runState } from '../../state/run-state.ts';
+import { runState, sessionState } from '../../state/run-state.ts';
 import { useHasReplacedCommands } from './replaced-notice.tsx';
 
 interface Opened {
   /** The commands with which the run was opened. */
-  readonly acts?: Scenario['acts'];
+  readonly acts?: Scenario['acts'] | undefined;
   /** The scenario before any change of a rule or an option. */
-  readonly base?: Scenario;
+  readonly base?: Scenario | undefined;
 }
+
+/** By run id, because Undo and the laboratory bring earlier runs back together with their undo steps. */
+const earlierRuns = sessionState<Readonly<Record<number, Opened>>>({});
 
 /** Opening a run can be undone too, but is no action on the cluster. Changing a rule or an option is one, although it opens a new run. */
 const opened = runState<Opened>({}, ({ base }, session) => {
+  const earlier = earlierRuns.get(session)[session.store.getState().runId];
+  if (earlier !== undefined) return earlier;
   const scenario = session.scenario();
   return { acts: scenario.acts, base: base !== undefined && hasOtherOptions(scenario, base) ? base : scenario };
 });
@@ -40,6 +45,8 @@ export function UndoButton({ className = '', keepsPlace = false }: UndoButtonPro
   const { acts: original, base } = opened.useValue();
   // The first run may have opened before this button appeared.
   useEffect(() => opened.set(session, (state) => ({ base: state.base ?? session.scenario() })), [session]);
+  const runId = useSessionState((state) => state.runId);
+  useEffect(() => earlierRuns.set(session, { [runId]: { acts: original, base } }), [session, runId, original, base]);
   const hasActed = useSessionState(() => {
     const scenario = session.scenario();
     if (base !== undefined && hasOtherOptions(scenario, base)) return true;

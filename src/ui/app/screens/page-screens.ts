@@ -1,0 +1,27 @@
+/** Describes the open screen to the page's session, which keeps the user's run while another screen has the stage. */
+import { currentRoute, currentVisit, LAB, onRouteChange } from '#page/route.ts';
+import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
+import type { OpenScreen, Screens } from '#session';
+import type { FeatureScreen } from '../../feature.ts';
+import { TAKE_OVER_RUN } from '../../state/open-lesson.ts';
+import { screenNamed } from './screen-list.ts';
+
+const KEY = 'flotilla/laboratory';
+
+function stageOf({ name, showsRun, replacesRun }: FeatureScreen): OpenScreen['stage'] {
+  if (name === LAB.screen) return 'laboratory';
+  if (!showsRun) return 'hides';
+  return replacesRun ? 'replaces' : 'shares';
+}
+
+function openScreen(): OpenScreen {
+  // A rule has a session of its own, so the screen that it covers keeps the stage.
+  const { screen, parameters, data } = currentRoute().covered ?? currentRoute();
+  // Present shows the run of the screen from which it was started.
+  const name = screen === 'present' ? (parameters.from ?? LAB.screen) : screen;
+  return { name, visit: currentVisit(), stage: stageOf(screenNamed(name)), takesOverRun: data === TAKE_OVER_RUN };
+}
+
+export function pageScreens(): Screens {
+  return { current: openScreen, onChange: onRouteChange, storedAddress: tabValue(KEY, PLAIN_TEXT, null) };
+}
