@@ -32,7 +32,7 @@ async function laterParts(page: Page): Promise<readonly string[]> {
   return files.filter(
     (file) =>
       /\.(js|css)$/.test(file) &&
-      !/^(embed-app|speaker-app|next-picture|embedded-fonts|zh|worker-room|src|rule-preset|multi-raft-engine|machine|program|raft|log-link|(changed-)?algorithm|emscripten|ffi|module)-/.test(
+      !/^(embed-app|speaker-app|next-picture|embedded-fonts|zh|src|rule-preset|multi-raft-engine|machine|program|raft|log-link|(changed-)?algorithm|emscripten|ffi|module)-/.test(
         file,
       ) &&
       ![...EXAMPLE_INCIDENTS, 'example-directory'].some((name) => file.startsWith(`${name}-`)) &&

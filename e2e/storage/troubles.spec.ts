@@ -52,7 +52,7 @@ test('eviction under a running cluster: databases that are closed by force and d
   await transport(page).play.click();
   await expect.poll(() => stored(page), { timeout: 40_000 }).toBeGreaterThanOrEqual(3);
   await cluster.pause();
-  await expect(page.getByText('The browser stopped a node’s worker')).toHaveCount(0);
+  await expect(page.getByText('A node’s worker failed')).toHaveCount(0);
   const [frame, hash] = [await cluster.frame(), await cluster.hash()];
   await page.reload();
   await cluster.settled();

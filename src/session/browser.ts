@@ -12,8 +12,8 @@ import type { Scheduler } from './state/scheduler.ts';
 import type { Screens } from './state/screens.ts';
 import { notify } from './state/store.ts';
 import { sweepDatabases } from './workers/databases.ts';
-import { laterRoom } from './workers/later-room.ts';
 import { webLease } from './workers/lease.ts';
+import { workerRoom } from './workers/worker-room.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
 export function openBrowserSession(loadProgram?: ProgramLoader, address: AddressBar = browserAddress(), screens?: Screens): Session {
@@ -21,7 +21,8 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
   const session: Session = new Session({
-    room: laterRoom(async () => (await import('./workers/worker-room.ts')).workerRoom(() => lease.identity)),
+    // This code is not loaded on demand, because most browsers would remember a failed download until the next reload.
+    room: workerRoom(() => lease.identity),
     animate: animationFrames,
     onHide: pageHides,
     breath: {

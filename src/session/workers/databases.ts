@@ -46,20 +46,25 @@ async function rollCall(locks: readonly string[]): Promise<readonly string[]> {
 }
 
 /**
- * `gone` also when there was none. `stuck`: somebody keeps it open, or the browser says nothing. Never rejects. Asked twice: Chromium
- * refuses once when it finds its own store damaged, and has then deleted everything in it.
+ * - `gone`: the database was deleted, or there was none.
+ * - `refused`: the browser allows this page no databases.
+ * - `failed`: the browser's storage had an error of its own, such as the end of its process.
+ * - `stuck`: there was no answer in time, for example because a connection is still open.
  */
-export async function deleteDatabase(name: string, patience = DELETION_PATIENCE): Promise<'gone' | 'refused' | 'stuck'> {
+type Deletion = 'gone' | 'refused' | 'failed' | 'stuck';
+
+/** Never rejects. It asks twice, because Chromium fails once when it finds its own store damaged, and has then deleted everything in it. */
+export async function deleteDatabase(name: string, patience = DELETION_PATIENCE): Promise<Deletion> {
   const first = await tryDeleting(name, patience);
-  return first === 'refused' ? tryDeleting(name, patience) : first;
+  return first === 'refused' || first === 'failed' ? tryDeleting(name, patience) : first;
 }
 
-function tryDeleting(name: string, patience: number): Promise<'gone' | 'refused' | 'stuck'> {
+function tryDeleting(name: string, patience: number): Promise<Deletion> {
   return new Promise((resolve) => {
     try {
       const request = indexedDB.deleteDatabase(name);
       request.onsuccess = () => resolve('gone');
-      request.onerror = () => resolve('refused');
+      request.onerror = () => resolve(request.error?.name === 'UnknownError' ? 'failed' : 'refused');
       // The connection of a worker that was just ended goes in its own time, so `blocked` is no answer yet.
       setTimeout(() => resolve('stuck'), patience);
     } catch {

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Random } from '#raft';
 import { runScenario } from '#scenario';
 import { memoryStorage, openDesk, shown, testBreath, testRoom } from '../session.testkit.ts';
@@ -76,5 +76,24 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('crashes, undo and failing workers during th
   }
   for (let attempts = 0; attempts < 7; attempts++) await startOne();
   expect([running.size, session.store.getState().storage]).toEqual([5, 'indexeddb']);
+  session.dispose();
+});
+
+test('a worker of the previous run that fails late does not cost the open run its workers', async () => {
+  const room = testRoom();
+  let fail = () => {};
+  const bringUp = vi.fn(room.bringUp).mockImplementationOnce(
+    () =>
+      new Promise((resolve) => {
+        fail = resolve;
+      }),
+  );
+  const { session } = await openDesk({ room: { ...room, bringUp } });
+  await session.act({ type: 'campaign', node: 1 });
+  await session.openPreset('leader-crash');
+  await session.act({ type: 'campaign', node: 1 });
+  fail();
+  await session.settled();
+  expect(session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb' });
   session.dispose();
 });

@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { notify, type SessionState, update } from '../state/store.ts';
 import type { MachineRoom } from './machines.ts';
-import type { NodeHosts } from './node-hosts.ts';
+import type { HandoverResult, NodeHosts } from './node-hosts.ts';
 
 /** Consecutive workers that may fail while catching up before the remaining nodes stay in the page. */
 const MAX_FAILURES = 3;
@@ -16,7 +16,12 @@ export class Handover {
   #hosts: NodeHosts | undefined;
   /** One loop serves successive runs, so that two workers never start on the same database at once. */
   #loop: Promise<void> | undefined;
-  #hasGivenUp = false;
+  /** The id of the run whose nodes were handed over last. */
+  #runId: number | undefined;
+  /** Consecutive workers of that run that have failed. */
+  #failures = 0;
+  /** The remaining nodes stay in the page: those of that run after a failure, or those of every run if the browser has no workers. */
+  #givenUp: 'for-this-run' | 'for-good' | undefined;
 
   constructor(room: MachineRoom, store: StoreApi<SessionState>, mayWrite: () => boolean, onComplete: () => void) {
     this.#room = room;
@@ -28,7 +33,7 @@ export class Handover {
   /** Starts to hand over the nodes that still run in the page, and returns at once. */
   start(hosts: NodeHosts): void {
     this.#hosts = hosts;
-    if (this.#loop !== undefined || this.#hasGivenUp || hosts.nextLocal() === undefined) return;
+    if (this.#loop !== undefined || this.#hasGivenUp() || hosts.nextLocal() === undefined) return;
     this.#loop = Promise.resolve().then(() => this.#handOverAll());
     update(this.#store, { storage: 'memory' });
   }
@@ -48,19 +53,38 @@ export class Handover {
     return this.#loop;
   }
 
+  #hasGivenUp(): boolean {
+    return this.#givenUp === 'for-good' || (this.#givenUp === 'for-this-run' && this.#runId === this.#store.getState().runId);
+  }
+
+  /** Forgets the failures of an earlier run. No worker may be starting, because its failure would count against the open run. */
+  #followOpenRun(): void {
+    const { runId } = this.#store.getState();
+    if (runId === this.#runId) return;
+    this.#runId = runId;
+    this.#failures = 0;
+    this.#givenUp = undefined;
+    this.#room.beginRun?.();
+  }
+
+  #noteResult(result: HandoverResult, hosts: NodeHosts): void {
+    const trouble = this.#room.trouble();
+    this.#failures = result === 'done' ? 0 : this.#failures + 1;
+    if (result === 'refused' || this.#failures === MAX_FAILURES) {
+      const isUnsupported = result === 'refused' && trouble === undefined && !hosts.hasWorkers();
+      this.#givenUp = isUnsupported ? 'for-good' : 'for-this-run';
+      notify(this.#store, isUnsupported ? 'no-workers' : 'workers-failed', '');
+    } else if (result === 'done' && trouble !== undefined) notify(this.#store, trouble, '');
+  }
+
   async #handOverAll(): Promise<void> {
-    for (let failures = 0; !this.#hasGivenUp && this.#mayWrite(); ) {
+    while (!this.#hasGivenUp() && this.#mayWrite()) {
       const hosts = this.#hosts;
       const id = hosts?.nextLocal();
       if (hosts === undefined || id === undefined) break;
-      const result = await hosts.handOver(id, this.#room).catch(() => 'lost');
-      if (hosts !== this.#hosts) continue;
-      const trouble = this.#room.trouble();
-      failures = result === 'done' ? 0 : failures + 1;
-      this.#hasGivenUp = result === 'refused' || failures === MAX_FAILURES;
-      const isUnsupported = result === 'refused' && trouble === undefined && !hosts.hasWorkers();
-      if (this.#hasGivenUp) notify(this.#store, isUnsupported ? 'no-workers' : 'workers-failed', '');
-      else if (trouble !== undefined && result === 'done') notify(this.#store, trouble, '');
+      this.#followOpenRun();
+      const result = await hosts.handOver(id, this.#room).catch((): HandoverResult => 'lost');
+      if (hosts === this.#hosts) this.#noteResult(result, hosts);
     }
     this.#loop = undefined;
     if (!this.isComplete()) return;

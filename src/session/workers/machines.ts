@@ -31,6 +31,8 @@ export type Trouble =
   | 'storage-unreadable'
   /** The database of a node that was down no longer holds what the node left in it. */
   | 'storage-changed'
+  /** The nodes of the open run got no databases, although the browser has not refused them. */
+  | 'databases-failed'
   /** The browser gives no database here. */
   | 'no-disk'
   /** The browser gives neither a database nor the tab's own storage. */
@@ -42,6 +44,8 @@ export type Trouble =
 export interface MachineRoom {
   /** `memory` when this browser gives no lasting storage. */
   storage(): 'memory' | 'indexeddb';
+  /** Call it before the first node of another run starts. If the previous run fell back to memory, this one asks for databases again. */
+  beginRun?(): void;
   /** The latest trouble, told once. */
   trouble(): Trouble | undefined;
   /**

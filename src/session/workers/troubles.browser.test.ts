@@ -26,6 +26,12 @@ async function goesOn(session: Session): Promise<void> {
   expect(session.frame(head).hash).toBe(runScenario(presetScenario('calm-election', undefined) as Scenario, head).last.hash);
 }
 
+async function playAnotherRun(session: Session): Promise<void> {
+  await session.openPreset('calm-election');
+  session.seek(session.store.getState().head);
+  await stepOnWorkers(session, 1);
+}
+
 /** A connection that makes way for nobody. */
 function openElsewhere(name: string): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
@@ -56,6 +62,52 @@ test('no workers: the machines stay in the page, and people are told', async () 
   const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'no-workers' }, storage: 'memory' });
+  await playAnotherRun(session);
+  expect(session.store.getState()).toMatchObject({ notice: null, storage: 'memory' });
+  session.dispose();
+});
+
+test('workers that cannot be downloaded are missing only from the open run', async () => {
+  let started = 0;
+  globalThis.Worker = new Proxy(PlatformWorker, {
+    construct() {
+      started += 1;
+      // A failed download is reported as a plain error event, and the worker never answers.
+      const worker = Object.assign(new EventTarget(), { postMessage: () => {}, terminate: () => {}, onerror: () => {} });
+      setTimeout(() => worker.onerror());
+      return worker;
+    },
+  });
+  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
+  await stepOnWorkers(session, 1);
+  const attempts = started;
+  await goesOn(session);
+  expect(session.store.getState()).toMatchObject({ notice: { code: 'workers-failed' }, storage: 'memory' });
+  expect(started).toBe(attempts);
+  globalThis.Worker = PlatformWorker;
+  await playAnotherRun(session);
+  expect(session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb' });
+  session.dispose();
+});
+
+test.each([
+  ['does not answer', () => {}],
+  ['has failed', (request) => Object.assign(request, { error: new DOMException('Connection lost', 'UnknownError') }).onerror()],
+])('storage that %s is missing only from the open run, and is not called unavailable', async (_, answer) => {
+  const platformTimeout = setTimeout;
+  // The five seconds that a deletion may take pass at once.
+  vi.spyOn(globalThis, 'setTimeout').mockImplementation((task, millis) => platformTimeout(task, millis === 5_000 ? 20 : millis));
+  vi.spyOn(IDBFactory.prototype, 'deleteDatabase').mockImplementation(() => {
+    const request = {};
+    queueMicrotask(() => answer(request));
+    return request;
+  });
+  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
+  await goesOn(session);
+  expect(session.store.getState()).toMatchObject({ notice: { code: 'databases-failed' }, storage: 'memory' });
+  vi.restoreAllMocks();
+  await playAnotherRun(session);
+  expect(session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb' });
   session.dispose();
 });
 
@@ -76,13 +128,17 @@ test('a worker that falls silent is ended and made again', async () => {
   session.dispose();
 });
 
-test('a browser that forbids databases keeps the logs in memory', async () => {
-  vi.spyOn(IDBFactory.prototype, 'deleteDatabase').mockImplementation(() => {
+test('a browser that forbids databases keeps the logs in memory, and is not asked again', async () => {
+  const deletion = vi.spyOn(IDBFactory.prototype, 'deleteDatabase').mockImplementation(() => {
     throw new DOMException('The operation is insecure.', 'SecurityError');
   });
   const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'no-disk' }, storage: 'memory' });
+  deletion.mockClear();
+  await playAnotherRun(session);
+  expect(session.store.getState()).toMatchObject({ notice: null, storage: 'memory' });
+  expect(deletion).not.toHaveBeenCalled();
   session.dispose();
 });
 

@@ -17,14 +17,17 @@ const ATTEMPTS = 2;
 /** Failures after which the same database is worth another attempt. */
 const TRANSIENT: ReadonlySet<Trouble> = new Set<Trouble>(['machine-lost', 'machine-silent', 'storage-lost', 'storage-aborted']);
 
+/** With these failures the browser has refused storage, so later runs do not ask for it again. */
+const REFUSALS: ReadonlySet<Trouble> = new Set<Trouble>(['no-disk', 'storage-quota']);
+
 /** How long the browser may take to list its databases. Milliseconds. */
 const LISTING_PATIENCE = 1_000;
 
 class WorkerRoom implements MachineRoom {
   readonly #identity: () => Promise<Identity>;
   readonly #patience: number | undefined;
-  /** Changes to memory, and stays there, when the browser refuses a database. */
-  #storage: 'memory' | 'indexeddb' = 'indexeddb';
+  /** Why the disks are kept in memory; undefined while they are in databases. Only a refusal outlasts the open run. */
+  #fallbackCause: Trouble | undefined;
   #trouble: Trouble | undefined;
   #isTabStorageOff = false;
   readonly #rotations = new Map<NodeId, number>();
@@ -33,7 +36,7 @@ class WorkerRoom implements MachineRoom {
   constructor(identity: () => Promise<Identity>, patience: number | undefined) {
     this.#identity = identity;
     this.#patience = patience;
-    if (attemptNow(() => indexedDB) === undefined) this.#remain('no-disk');
+    if (attemptNow(() => indexedDB) === undefined) this.#fallBackToMemory('no-disk');
     void identity().then(({ trouble }) => {
       this.#isTabStorageOff = trouble === 'not-kept';
       this.#trouble ??= trouble;
@@ -41,7 +44,13 @@ class WorkerRoom implements MachineRoom {
   }
 
   storage(): 'memory' | 'indexeddb' {
-    return this.#storage;
+    return this.#fallbackCause === undefined ? 'indexeddb' : 'memory';
+  }
+
+  beginRun(): void {
+    if (this.#fallbackCause === undefined || REFUSALS.has(this.#fallbackCause)) return;
+    this.#fallbackCause = undefined;
+    this.#trouble = undefined;
   }
 
   trouble(): Trouble | undefined {
@@ -51,7 +60,7 @@ class WorkerRoom implements MachineRoom {
   }
 
   async bringUp(id: NodeId, config: NodeConfig, journal: readonly NodeInput[]): Promise<MachineHost | undefined> {
-    for (let tried = 0; tried < ATTEMPTS && this.#storage === 'indexeddb'; tried += 1) {
+    for (let tried = 0; tried < ATTEMPTS && this.storage() === 'indexeddb'; tried += 1) {
       const database = await this.#database(id);
       const host = await this.#bringUpOn(database, id, config, journal);
       if (host !== undefined) return host;
@@ -61,15 +70,16 @@ class WorkerRoom implements MachineRoom {
     const host = this.#host(id, config, null);
     if (!(await host.begin(journal))) return undefined;
     // The cause has been reported with an earlier node.
-    if (this.#storage === 'memory') return host;
-    // The notice about a stuck database promises a new one, which this node did not get.
-    this.#remain(this.#trouble === 'storage-stuck' ? 'no-disk' : (this.#trouble ?? 'no-disk'));
+    if (this.storage() === 'memory') return host;
+    // The notices of the other failures say that the node has its database again.
+    const trouble = this.#trouble ?? 'databases-failed';
+    this.#fallBackToMemory(REFUSALS.has(trouble) || trouble === 'storage-blocked' ? trouble : 'databases-failed');
     return host;
   }
 
   async inspect(id: NodeId, config: NodeConfig): Promise<DiskFiles | undefined> {
     const identity = await this.#identity();
-    if (!identity.returning || this.#storage === 'memory') return undefined;
+    if (!identity.returning || this.storage() === 'memory') return undefined;
     return new WorkerHost(config, await this.#database(id), this.#patience, () => {}).files();
   }
 
@@ -84,7 +94,9 @@ class WorkerRoom implements MachineRoom {
       const host = this.#host(id, config, database);
       if (await host.begin(journal)) return host;
     } else {
-      this.#note(id, deleted === 'stuck' ? 'storage-stuck' : 'no-disk');
+      // Where site data is blocked, Chromium reports its refusal as a failure of the storage.
+      const isRefusal = deleted === 'refused' || (deleted === 'failed' && this.#isTabStorageOff);
+      this.#note(id, isRefusal ? 'no-disk' : deleted === 'stuck' ? 'storage-stuck' : 'storage-lost');
     }
     return undefined;
   }
@@ -108,9 +120,9 @@ class WorkerRoom implements MachineRoom {
     return databaseName(identity, id, rotation);
   }
 
-  #remain(trouble: Trouble): void {
-    this.#storage = 'memory';
-    this.#trouble = trouble;
+  #fallBackToMemory(cause: Trouble): void {
+    this.#fallbackCause = cause;
+    this.#trouble = cause;
   }
 }
 

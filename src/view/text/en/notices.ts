@@ -64,16 +64,20 @@ export const NOTICES_EN = {
   },
   'limit-flights': { text: () => 'Too many messages are in flight: the network drops new ones.', wayOn: 'Release or drop some, or undo.' },
   'machine-lost': {
-    text: () => 'The browser stopped a node’s worker; it has been restored.',
+    text: () => 'A node’s worker failed, and the node has been restored.',
     wayOn: 'Nothing is lost. Press Play to continue.',
   },
   'machine-silent': {
-    text: () => 'A node’s worker did not respond for ten seconds; the browser may have suspended it.',
-    wayOn: 'It has been restored. Press Play to continue.',
+    text: () => 'A node’s worker did not respond for ten seconds.',
+    wayOn: 'The node has been restored. Press Play to continue.',
   },
   'workers-failed': {
     text: () => 'The nodes’ workers did not start, so nodes run in the page itself.',
-    wayOn: 'The browser is busy, or the network was interrupted. The run is the same.',
+    wayOn: 'The run is the same. The next run that you open will try to start them again.',
+  },
+  'databases-failed': {
+    text: () => 'The nodes’ databases did not open, so this run keeps its logs in memory.',
+    wayOn: 'The run is the same. The next run that you open will try to open them again.',
   },
   'no-workers': {
     text: () => 'Workers are not available in this browser, so all nodes run in the page itself.',

@@ -37,11 +37,15 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   'limit-frames': { text: () => '此次运行已达最大长度。', wayOn: '请回到较早的步骤继续，或换一个种子重新开始。' },
   'limit-kept': { text: () => '此次运行的消息和链路已达内存上限。', wayOn: '请回到较早的步骤继续，或换一个种子重新开始。' },
   'limit-flights': { text: () => '传输中的消息太多：网络会丢弃新的消息。', wayOn: '请放行或丢弃部分消息，或撤销操作。' },
-  'machine-lost': { text: () => '浏览器终止了某个节点的 worker，现已恢复。', wayOn: `没有丢失任何内容。${PLAY_ON}` },
-  'machine-silent': { text: () => '某个节点的 worker 十秒未响应，可能已被浏览器挂起。', wayOn: `现已恢复。${PLAY_ON}` },
+  'machine-lost': { text: () => '某个节点的 worker 出现故障，该节点现已恢复。', wayOn: `没有丢失任何内容。${PLAY_ON}` },
+  'machine-silent': { text: () => '某个节点的 worker 十秒未响应。', wayOn: `节点已恢复。${PLAY_ON}` },
   'workers-failed': {
     text: () => '节点的 worker 未能启动，因此节点在页面中运行。',
-    wayOn: '浏览器繁忙或网络曾中断。运行结果不受影响。',
+    wayOn: '运行结果不受影响。你打开下一次运行时，会再次尝试启动它们。',
+  },
+  'databases-failed': {
+    text: () => '节点的数据库未能打开，因此此次运行的日志保存在内存中。',
+    wayOn: '运行结果不受影响。你打开下一次运行时，会再次尝试打开它们。',
   },
   'no-workers': {
     text: () => '此浏览器无法使用 worker，因此所有节点都在页面中运行。',
