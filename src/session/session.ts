@@ -427,7 +427,7 @@ export class Session extends RunQueries {
   /** Resolves when every command, step and opening requested so far is done. Workers may still be starting. */
   async idle(): Promise<void> {
     await this.#queue.idle();
-    await this.#keeper.ready();
+    await Promise.all([this.#keeper.ready(), this.#ownRun.whenStored()]);
   }
 
   /** Resolves when no work is pending, including the handover of nodes to their workers. */

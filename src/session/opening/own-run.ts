@@ -49,7 +49,7 @@ interface Loan {
 }
 
 /**
- * Owns the user's run while it is set aside. Call the methods that return promises from the task queue.
+ * Owns the user's run while it is set aside. Call `follow` and `restore` from the task queue.
  *
  * Invariants:
  * - The stage shows the user's run exactly while there is no loan, and the stored address is null exactly then.
@@ -58,6 +58,7 @@ interface Loan {
 export class OwnRun {
   readonly #context: OwnRunContext;
   #loan: Loan | undefined;
+  #storing: Promise<void> = Promise.resolve();
 
   /** `hasLinkedRun` says that the address with which the page was loaded names a run, which then belongs to the screen in that address. */
   constructor(context: OwnRunContext, hasLinkedRun: boolean) {
@@ -89,6 +90,11 @@ export class OwnRun {
     loan.visit = visit;
     this.#context.history.clear();
     return false;
+  }
+
+  /** Resolves when a reload would find the run that is set aside. */
+  whenStored(): Promise<void> {
+    return this.#storing;
   }
 
   isSetAside(): boolean {
@@ -146,7 +152,7 @@ export class OwnRun {
     const loan: Loan = { snapshot, screen: undefined, visit: undefined };
     this.#loan = loan;
     screens.storedAddress.set('');
-    void keeper.addressOfRun().then((address = '') => (this.#loan === loan ? screens.storedAddress.set(address) : undefined));
+    this.#storing = keeper.addressOfRun().then((address = '') => (this.#loan === loan ? screens.storedAddress.set(address) : undefined));
     return loan;
   }
 
