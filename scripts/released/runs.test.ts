@@ -48,6 +48,17 @@ testFormats([
     means: { seed: 11, voters: 5, commands: ['link', 'campaign', 'crash'], step: 70 },
   },
   {
+    format: 'title in a link',
+    open: () =>
+      ['#calm-election?title=Lecture%205%3A%20faults%20%28%E6%95%85%E9%9A%9C%29&step=60', '#calm-election?title=Lecture%25205&step=60']
+        .map(decode)
+        .map(({ title, step }) => ({ title, step })),
+    means: [
+      { title: 'Lecture 5: faults (故障)', step: 60 },
+      { title: 'Lecture%205', step: 60 },
+    ],
+  },
+  {
     format: 'given logs in a link',
     open: () => printLogs(playLink(linkWithHash('dd2cfe45')).cluster.given),
     means: ['1: 1(x=1) 1(add) 1 4 4; term 5', '2 (b): 1 1 1 4; term 5; vote 2; commit 1', '3: 1 1 1 2 2 3; term 5; down'],

@@ -1,6 +1,6 @@
 /** The session storage of a tab, as a reload reads it. */
 import { FakeStorage } from '#testkit/page/storage';
-import { openDesk, shown } from '#testkit/session/session';
+import { openDesk, shown, testScreens } from '#testkit/session/session';
 import { browserProfile, golden, testFormats } from './released.testkit.ts';
 
 async function reload({ fragment, sessionStorage }) {
@@ -14,6 +14,16 @@ function placeOf(session) {
 
 const SAVE_V1 =
   '{"version":1,"address":"#leader-crash?step=60","link":"#leader-crash","cursor":60,"head":159,"now":250117,"speed":20000,"live":false}';
+
+const TABS_OF_1_8 = JSON.parse(golden('tabs-1.8.0.json'));
+const TITLED_RUN = { cursor: 51, head: 51, hash: '123d0fd356031c', title: 'Lecture 5: 故障', bookmarks: ['The vote'] };
+
+const namesOf = (bookmarks) => bookmarks.map(({ name }) => name);
+
+function titledPlaceOf(session) {
+  const { title, bookmarks } = session.store.getState();
+  return { ...placeOf(session), title, bookmarks: namesOf(bookmarks) };
+}
 
 testFormats([
   {
@@ -48,6 +58,30 @@ testFormats([
       { cursor: 90, hash: 2_052_709_048_975_034 },
       { cursor: 70, hash: 7_260_153_584_630_681 },
     ],
+  },
+  {
+    format: 'tab save with a title, and with a branch that has bookmarks',
+    async open() {
+      const session = await reload({ ...TABS_OF_1_8.inLaboratory, fragment: '' });
+      const restored = titledPlaceOf(session);
+      await session.switchTo(session.branches()[0]);
+      const { head, title, bookmarks } = titledPlaceOf(session);
+      return [restored, { head, title, bookmarks }];
+    },
+    means: [TITLED_RUN, { head: 80, title: TITLED_RUN.title, bookmarks: ['The vote', 'Heartbeats'] }],
+  },
+  {
+    format: 'the laboratory’s run of a tab that shows a challenge',
+    async open() {
+      const { fragment, sessionStorage } = TABS_OF_1_8.inChallenge;
+      const screens = testScreens('lesson', { address: sessionStorage['flotilla/laboratory'] });
+      const { session } = await openDesk({ fragment: fragment.split('&lesson=')[0], storage: new FakeStorage(sessionStorage), screens });
+      const challenge = placeOf(session).hash;
+      screens.go('lab');
+      await session.idle();
+      return [challenge, titledPlaceOf(session)];
+    },
+    means: ['1feaad1e27af96', TITLED_RUN],
   },
   {
     format: 'kept run',

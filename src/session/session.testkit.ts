@@ -165,3 +165,23 @@ export async function handOverAll({ hosts }: SimulatedRun, room: MachineRoom): P
     if ((await hosts.handOver(id, room)) !== 'done') throw new Error(`Node ${id} got no worker.`);
   }
 }
+
+const STAGES = { lab: 'laboratory', learn: 'hides', lesson: 'replaces', code: 'shares', feature: 'shares' };
+
+/** Screens between which the test moves with `go`. `stored.address` stands for the tab's storage. */
+export function testScreens(first, stored) {
+  let current = { name: first, visit: 0, stage: STAGES[first] };
+  let onChange = () => {};
+  return {
+    current: () => current,
+    onChange: (listener) => {
+      onChange = listener;
+      return () => {};
+    },
+    storedAddress: { get: () => stored.address, set: (address) => Object.assign(stored, { address }) },
+    go: (name, more = {}) => {
+      current = { name, visit: current.visit + 1, stage: STAGES[name], ...more };
+      onChange();
+    },
+  };
+}

@@ -30,7 +30,7 @@ const LINE_BREAKS = /(?:%0D%0A|%0A|\r?\n)(?:(?:%3E|>)(?:%20| )?)*/gi;
 const BREAK_IN_ESCAPE = /(%[\dA-F]?)(?:%20|%0D|%0A|%3E|[\s>])+/gi;
 /** Matches the remainder of `&amp;` or `&#38;` after splitting at `&`. */
 const ENTITY = /^(?:amp;|#0*38;|#x26;)+/i;
-const MAX_ENCODINGS = 4;
+export const MAX_ENCODINGS = 4;
 
 /** Returns the fragment as Flotilla writes it, with its `#`, or '' if it is empty. A link that Flotilla wrote keeps its meaning. */
 export function repairFragment(fragment: string): string {
@@ -66,7 +66,7 @@ function tokenOf(text: string): string {
   return /^.*[\w/=-]/.exec(start)?.[0] ?? '';
 }
 
-function decoded(text: string): string {
+export function decoded(text: string): string {
   return text.replace(/%[0-7][\dA-F]|(?:%[89A-F][\dA-F])+/gi, (escapes) => {
     try {
       return decodeURIComponent(escapes);

@@ -22,3 +22,13 @@ test('a title loses its invisible characters, and one that is too long is report
   expect(titleIn('#calm-election?title=a%E2%80%AEb')).toBe('a b');
   expect(decodeLink(`#calm-election?title=${'x'.repeat(RUN_TITLE_LENGTH + 1)}`, presets).value.leftOut).toBe(true);
 });
+
+test('a title that has been encoded again is decoded again only if it would be too long otherwise', () => {
+  const title = '第五讲：领导者崩溃之后的选举过程';
+  const twice = encodeURIComponent(encodeURIComponent(title));
+  expect(titleIn(`#calm-election?title=${twice}&step=60`)).toBe(title);
+  expect(titleIn(`#calm-election?title=${encodeURIComponent(twice)}`)).toBe(title);
+  const longest = '%20'.repeat(RUN_TITLE_LENGTH).slice(0, RUN_TITLE_LENGTH);
+  expect(titleIn(`#calm-election?title=${encodeURIComponent(longest)}`)).toBe(longest);
+  expect(decodeLink(`#calm-election?title=${twice.repeat(6)}`, presets).value).toMatchObject({ leftOut: true });
+});

@@ -1,5 +1,6 @@
 /** The title of a shared run. It is a parameter of the link, and no part of the run. */
 import { plainOf } from '../plain-text.ts';
+import { decoded, MAX_ENCODINGS } from './repair.ts';
 
 /** In UTF-16 units. */
 export const RUN_TITLE_LENGTH = 80;
@@ -18,7 +19,13 @@ export function writeTitle(title: string = ''): readonly string[] {
   return encoded === '' ? [] : [`title=${encoded}`];
 }
 
+/**
+ * `written` has been decoded once. A program that passes a link on may have encoded it again, but a user can also type "%20" into a title.
+ * So a title is decoded further only while it is longer than Flotilla could have written it.
+ */
 export function readTitle(written: string | null): { readonly title?: string; readonly leftOut?: boolean } {
   if (written === null) return {};
-  return written.length > RUN_TITLE_LENGTH ? { leftOut: true } : { title: runTitleOf(written) };
+  let title = written;
+  for (let count = 1; count < MAX_ENCODINGS && title.length > RUN_TITLE_LENGTH; count += 1) title = decoded(title);
+  return title.length > RUN_TITLE_LENGTH ? { leftOut: true } : { title: runTitleOf(title) };
 }

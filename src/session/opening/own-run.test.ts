@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { presetScenario } from '#scenario';
-import { memoryStorage, openDesk, shown } from '../session.testkit.ts';
-
-const STAGES = { lab: 'laboratory', learn: 'hides', lesson: 'replaces', code: 'shares', feature: 'shares' };
+import { memoryStorage, openDesk, shown, testScreens } from '../session.testkit.ts';
 
 /** A page whose screen the test chooses. A reload passes the `storage` and the `stored` address of the page before it. */
 async function openPage({
@@ -11,21 +9,11 @@ async function openPage({
   storage = memoryStorage(),
   stored = { address: null },
 } = {}) {
-  let current = { name: screen, visit: 0, stage: STAGES[screen] };
-  let onChange = () => {};
-  const screens = {
-    current: () => current,
-    onChange: (listener) => {
-      onChange = listener;
-      return () => {};
-    },
-    storedAddress: { get: () => stored.address, set: (address) => Object.assign(stored, { address }) },
-  };
+  const screens = testScreens(screen, stored);
   const desk = await openDesk({ fragment, storage, screens });
   const { session } = desk;
-  const go = (name, more = {}) => {
-    current = { name, visit: current.visit + 1, stage: STAGES[name], ...more };
-    onChange();
+  const go = (name, more) => {
+    screens.go(name, more);
     return session.idle();
   };
   const reload = async (name, address = desk.address.read()) => {

@@ -35,7 +35,7 @@ describe.each(Object.entries(RELEASES))('%s', (file, copies) => {
   });
 });
 
-test.each(['1.4.0', '1.5.0', '1.6.0', '1.7.0'])('a copy from %s keeps its questions when a scene is renamed', (release) => {
+test.each(['1.4.0', '1.5.0', '1.6.0', '1.7.0', '1.8.0'])('a copy from %s keeps its questions when a scene is renamed', (release) => {
   const { link, questions } = RELEASES[`./golden/copies-${release}.json`].elections;
   const lecture = unpackLecture(link);
   const edited = JSON.parse(JSON.stringify(lecture).replaceAll('A candidate', 'A timeout'));
