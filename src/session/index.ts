@@ -9,7 +9,7 @@
  *
  * state/     the shared store, the task queue and the scheduler
  * run/       the frames, and the simulation that extends them
- * playback/  the playhead, its pacing and breakpoints
+ * playback/  the playhead, its pacing, steps and breakpoints
  * history/   undo, redo and branches
  * opening/   opening presets and links, restoring after a reload, and keeping the user's run from other screens
  * compare/   a second run beside the open one

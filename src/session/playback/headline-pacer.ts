@@ -43,7 +43,7 @@ const CONSEQUENCE_FLIGHTS = 1.5;
 interface Headline {
   /** Null before the run's first moment. */
   readonly moment: Moment | null;
-  /** What the user still needs time for: the moment's own headline, a text that has replaced it, or nothing. */
+  /** The text that the user is still reading: the moment's own headline, an outcome or a state that has replaced it, or nothing. */
   reading: 'headline' | 'outcome' | 'nothing';
   /** The length of the text on the screen. The page reports only this length, so another length means another text. */
   letters: number;
@@ -55,7 +55,7 @@ interface Headline {
   isCalm: boolean;
 }
 
-/** What lies ahead of the playhead, apart from the moments. */
+/** The pacer's knowledge about the way ahead, apart from its moments. */
 export interface Outlook {
   /** The time up to which the lookahead knows the events. */
   readonly knownUntil: VirtualTime;

@@ -34,7 +34,7 @@ export async function differingDisks(run: SimulatedRun, room: MachineRoom, sched
   return { gone: differing.filter(isGone), changed: differing.filter((id) => !isGone(id)) };
 }
 
-/** Of `ids`, those whose disk is not what `run` says. */
+/** Returns the nodes among `ids` whose disks differ from their durable files in `run`. */
 function stillDiffering(ids: readonly NodeId[], run: SimulatedRun, disks: ReadonlyMap<NodeId, DiskFiles | undefined>): readonly NodeId[] {
   const durable = run.hosts.durableFiles();
   return ids.filter((id) => {

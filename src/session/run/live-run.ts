@@ -1,6 +1,6 @@
 /**
  * The run that is open and the machines behind it: made again when its past changes, handed over from local machines to the
- * room's when somebody plays or acts, and made whole when a machine is lost.
+ * room's when somebody plays, acts or steps beyond the last frame, and made whole when a machine is lost.
  */
 
 import type { ProgramLoader } from '#node';
@@ -81,7 +81,7 @@ export class LiveRun implements Run {
     return this.#live;
   }
 
-  /** Another run opens: its machines stay local until somebody plays or acts. */
+  /** Another run opens: its machines stay local until somebody plays, acts or steps beyond the last frame. */
   restLocally(): void {
     this.#live = false;
   }

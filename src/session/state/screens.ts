@@ -1,4 +1,4 @@
-/** What a session knows about the screens of its page. The page supplies it, so the session needs neither the route nor the features. */
+/** The screens of a page, as its session sees them. The page supplies this description, so the session needs neither the route nor the features. */
 
 export interface OpenScreen {
   readonly name: string;

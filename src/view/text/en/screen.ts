@@ -222,7 +222,7 @@ export const SCREEN_EN = {
     plain: 'none',
     between: (from: string, to: string) => `${from}–${to} ms`,
     storage: {
-      memory: 'Logs are kept in memory until the nodes’ workers have started, after Play or a command.',
+      memory: 'Logs are kept in memory until the nodes’ workers have started, after Play, a command or a step beyond the end of the run.',
       indexeddb: 'Each node runs in its own worker and keeps its log in IndexedDB.',
     },
   },

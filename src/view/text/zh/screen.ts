@@ -278,7 +278,7 @@ export const SCREEN_ZH: Screen = {
     plain: '无',
     between: (from, to) => `${from}–${to} ms`,
     storage: {
-      memory: '播放或执行命令后，各节点的 worker 才会启动；在此之前日志保存在内存中。',
+      memory: '播放、执行命令或单步越过运行的末尾后，各节点的 worker 才会启动；在此之前日志保存在内存中。',
       indexeddb: '每个节点在独立的 worker 中运行，日志保存在 IndexedDB 中。',
     },
   },
