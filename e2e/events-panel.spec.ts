@@ -10,6 +10,11 @@ test('the Events panel follows the current event, and can be scrolled away from 
   const current = events.locator('[aria-current="step"]');
   const slider = page.locator('#transport input[type="range"]').first();
   await expect(current).toBeInViewport({ ratio: 1 });
+  // The list has a row for the current step, whether or not that is a key event.
+  for (const step of [5, 301, 302]) {
+    await slider.fill(`${step}`);
+    await expect(current.locator('span').first()).toHaveText(`${step}`);
+  }
 
   await events.hover();
   await page.mouse.wheel(0, -100_000);

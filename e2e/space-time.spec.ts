@@ -81,7 +81,8 @@ test('in Manual, an election is drawn by playing it in the diagram, and its colu
   const place = (await cluster.part(STANDS).boundingBox())?.x;
   await cluster.part('RequestVote from node 2 to node 5, waiting').click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Drop/ }).click();
-  await expect(cluster.diagram.getByText('to 5', { exact: true })).toBeVisible();
+  await expect(cluster.part(/^RequestVote from node 2 to node [134], waiting$/)).toHaveCount(3);
+  await expect(cluster.part('RequestVote from node 2 to node 5, waiting')).toHaveCount(0);
   for (const id of [1, 3]) {
     await cluster.part(`RequestVote from node 2 to node ${id}, waiting`).click();
     await cluster.part(`RequestVote reply, granted from node ${id} to node 2, waiting`).click();

@@ -193,16 +193,20 @@ test('Check and Run work in Firefox', async ({ baseURL }) => {
   }
 });
 
-for (const control of ['Play', 'Step', 'Back']) {
-  test(`the task survives a reload, and gives way to the run after ${control}`, async ({ page }) => {
-    const cluster = new ClusterPage(page);
-    await page.goto('./#leader-crash?step=116&screen=code');
-    await cluster.settled();
-    await page.reload();
-    await cluster.settled();
-    const task = page.getByRole('region', { name: 'The task' });
+test('the task survives a reload, has no controls of playback, and gives way to the run after their keys', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./#leader-crash?step=116&screen=code');
+  await cluster.settled();
+  await page.reload();
+  await cluster.settled();
+  const task = page.getByRole('region', { name: 'The task' });
+  for (const key of ['ArrowRight', 'ArrowLeft', 'Space']) {
     await expect(task).toBeVisible();
-    await page.getByRole('button').getByText(control, { exact: true }).click();
+    await expect(page.locator('#transport')).toBeHidden();
+    await page.evaluate(() => document.activeElement.blur());
+    await page.keyboard.press(key);
     await expect(task).toBeHidden();
-  });
-}
+    await expect(page.locator('#transport')).toBeVisible();
+    await lab(page).results.getByText('The task', { exact: true }).click();
+  }
+});

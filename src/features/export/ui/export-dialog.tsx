@@ -8,6 +8,7 @@ import { features } from '#ui/installed-features.ts';
 import { DownloadHint } from '#ui/kit/files.ts';
 import { SplitDialog } from '#ui/kit/pages.ts';
 import { useSession, useSetup, useText } from '#ui/session-context.tsx';
+import styles from './export.module.css';
 import { FileSection } from './file-section.tsx';
 import { PictureSection } from './picture-section.tsx';
 import { TextSection } from './text-section.tsx';
@@ -46,7 +47,7 @@ export function ExportDialog({ onClose, part }: DialogProps): ReactNode {
       {job === 'picture' && <PictureSection />}
       {job === 'video' && <VideoSection />}
       {hasEditor && (
-        <div hidden={job !== 'file'}>
+        <div className={styles.fileJob} hidden={job !== 'file'}>
           <FileSection />
         </div>
       )}

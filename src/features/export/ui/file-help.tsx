@@ -5,10 +5,11 @@ import { useText } from '#ui/session-context.tsx';
 import styles from './export.module.css';
 
 export function FileHelp() {
-  const { help } = useText().exports;
+  const { help, file } = useText().exports;
   return (
     <details className={styles.help}>
       <summary>{help.title}</summary>
+      <p>{file.about}</p>
       <p>{help.moments}</p>
       <p>{help.nodes}</p>
       <p>{help.expect}</p>

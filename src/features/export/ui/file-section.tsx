@@ -72,48 +72,49 @@ export function FileSection() {
   const file = lint.source === content ? lint.file : undefined;
   return (
     <section className={styles.file} aria-label={tabs.file} {...dropZone}>
-      <Note>{words.about}</Note>
-      <div className={styles.editor}>
-        <RaftEditor
-          ref={editor}
-          label={words.label}
-          value={content}
-          findings={lint.source === content && content !== '' ? findings : undefined}
-          onChange={show}
+      <div className={styles.workplace}>
+        <div className={styles.editor}>
+          <RaftEditor
+            ref={editor}
+            label={words.label}
+            value={content}
+            findings={lint.source === content && content !== '' ? findings : undefined}
+            onChange={show}
+          />
+        </div>
+        <Status
+          problems={lint.problems}
+          file={lint.file}
+          run={played}
+          findings={findings}
+          onGo={({ line, column = 1 }) => editor.current?.goTo(line, column)}
         />
+        <Row>
+          <Button kind="strong" disabled={file === undefined || busy} onClick={() => file && void play(file)}>
+            {words.play}
+          </Button>
+          {busy && <Button onClick={stop}>{words.stop}</Button>}
+          <Picker label={words.open} onPick={([file]) => pick(file)} />
+          <Button
+            disabled={content === ''}
+            onClick={() => {
+              const called = words.name(fileStem(file?.name ?? name));
+              save(called, content);
+              say(savedText(words, called));
+            }}
+          >
+            {words.download}
+          </Button>
+          <Button disabled={content === ''} onClick={() => navigate({ screen: 'create', data: content })}>
+            {words.toCreate}
+          </Button>
+          <Button onClick={() => void write()}>{words.current}</Button>
+          <Note>{words.drop}</Note>
+        </Row>
+        <p className={styles.said} role="status" data-bad={said?.bad}>
+          {said?.text}
+        </p>
       </div>
-      <Status
-        problems={lint.problems}
-        file={lint.file}
-        run={played}
-        findings={findings}
-        onGo={({ line, column = 1 }) => editor.current?.goTo(line, column)}
-      />
-      <Row>
-        <Button kind="strong" disabled={file === undefined || busy} onClick={() => file && void play(file)}>
-          {words.play}
-        </Button>
-        {busy && <Button onClick={stop}>{words.stop}</Button>}
-        <Picker label={words.open} onPick={([file]) => pick(file)} />
-        <Button
-          disabled={content === ''}
-          onClick={() => {
-            const called = words.name(fileStem(file?.name ?? name));
-            save(called, content);
-            say(savedText(words, called));
-          }}
-        >
-          {words.download}
-        </Button>
-        <Button disabled={content === ''} onClick={() => navigate({ screen: 'create', data: content })}>
-          {words.toCreate}
-        </Button>
-        <Button onClick={() => void write()}>{words.current}</Button>
-        <Note>{words.drop}</Note>
-      </Row>
-      <p className={styles.said} role="status" data-bad={said?.bad}>
-        {said?.text}
-      </p>
       {played !== undefined && <Outcome run={played} />}
       <FileHelp />
     </section>

@@ -125,7 +125,6 @@ export const OWN_EN = {
     showProblem: 'Show the problem',
     origins: {
       builtIn: 'This run uses the built-in Raft, not the code in the editor.',
-      editor: 'This run uses the code in the editor.',
       earlier: 'This run uses your code from before the last edit.',
       other: 'This run uses another program, not the code in the editor.',
       recorded: 'This is a recorded run. Its code may differ from the editor’s.',

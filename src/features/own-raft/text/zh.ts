@@ -120,7 +120,6 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     showProblem: '查看问题',
     origins: {
       builtIn: '这次运行使用内置的 Raft，而不是编辑器中的代码。',
-      editor: '这次运行使用编辑器中的代码。',
       earlier: '这次运行使用的是你上次编辑之前的代码。',
       other: '这次运行使用另一个程序，而不是编辑器中的代码。',
       recorded: '这是录制的运行，其代码可能与编辑器中的不同。',

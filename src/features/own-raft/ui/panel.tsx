@@ -23,7 +23,7 @@ import { CallView } from './call-view.tsx';
 import { Change } from './change.tsx';
 import styles from './panel.module.css';
 import { type Problem, ProblemCard, RepeatButton } from './problem-card.tsx';
-import { Checklist, CheckStatus, RepeatStatus } from './report.tsx';
+import { Checklist, CheckStatus, RepeatStatus, SnapshotsOption } from './report.tsx';
 import { Share } from './share.tsx';
 import { StartOver } from './start-over.tsx';
 import { copyOf } from './stored-programs.ts';
@@ -99,20 +99,17 @@ export function CodeScreen(): ReactNode {
           {seemsFixed ? <RepeatStatus /> : <CheckStatus isRunEdited={problem !== undefined && origin === 'earlier'} />}
           {problem && <ProblemCard {...problem} isEdited={origin === 'earlier'} />}
         </div>
-        <Row className={styles.spread}>
-          <p className={styles.origin} data-origin={origin} style={shown === 'task' ? { visibility: 'hidden' } : undefined}>
-            {words.origins[origin]}
-          </p>
-          {setup.code?.recording !== undefined && problem === undefined && origin !== 'other' && <RepeatButton />}
-          {views.length > 1 && (
+        {shown !== 'task' && <Origin origin={origin} hasProblem={problem !== undefined} />}
+        {views.length > 1 && (
+          <div className={styles.views}>
             <Segmented
               label={words.shown}
               segments={views.map((value) => ({ value, content: words[value] }))}
               chosen={shown}
               onChoose={setShown}
             />
-          )}
-        </Row>
+          </div>
+        )}
       </AboveStage>
       {shown === 'task' && <TaskGuide />}
       {shown === 'handler' && (
@@ -121,6 +118,24 @@ export function CodeScreen(): ReactNode {
         </Throttled>
       )}
     </>
+  );
+}
+
+/** Says so if the run does not use the code in the editor, and offers to repeat it. A problem's card does both for edited code. */
+function Origin({ origin, hasProblem }: { readonly origin: RunOrigin; readonly hasProblem: boolean }): ReactNode {
+  const { panel: words } = useWords(OWN_WORDS).own;
+  const canRepeat = useSetup().code?.recording !== undefined && !hasProblem && origin !== 'other';
+  const hasSentence = origin !== 'editor' && !(origin === 'earlier' && hasProblem);
+  if (!hasSentence && !canRepeat) return null;
+  return (
+    <Row className={styles.originRow}>
+      {hasSentence && (
+        <p className={styles.origin} data-origin={origin}>
+          {words.origins[origin]}
+        </p>
+      )}
+      {canRepeat && <RepeatButton />}
+    </Row>
   );
 }
 
@@ -137,7 +152,7 @@ function useViews(): { readonly views: readonly Shown[]; readonly shown: Shown; 
   useEffect(() => {
     if (isBusy !== undefined) setShown((now) => (now === 'task' ? undefined : now));
   }, [isBusy]);
-  // The playback controls stay in view, and the task must not cover their effect.
+  // The keys of playback still work under the task, which must not cover their effect.
   const { store } = useSession();
   useEffect(() => {
     if (wanted !== 'task') return undefined;
@@ -252,6 +267,7 @@ function Toolbar(): ReactNode {
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
       <Share />
+      {!isPaperVariant(selected) && !isExercise(selected) && <SnapshotsOption />}
       {offered !== undefined && (
         <label className={styles.option}>
           <input type="checkbox" checked={startsFromGiven} onChange={() => setStartsFromGiven(!startsFromGiven)} />

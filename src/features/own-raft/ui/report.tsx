@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { Note, Row } from '#ui/kit/pages.ts';
+import { Note } from '#ui/kit/pages.ts';
 import { useSessionState } from '#ui/session-context.tsx';
 import type { CheckProgress, CheckReport } from '../core/check/check.ts';
 import { withoutName } from '../core/paper/diff.ts';
@@ -25,30 +25,33 @@ export function Checklist({ onExplain }: { readonly onExplain: () => void }): Re
   const results = (progress ?? lastCheck?.report)?.stages ?? [];
   const source = useSelectedSource();
   const isOutdated = progress === undefined && lastCheck !== undefined && lastCheck.source !== source;
-  const offersSnapshots = !isExercise(selected);
-  const hasSixth = (offersSnapshots && wantsSnapshots) || results.some(({ stage }) => stage === 6);
+  const hasSixth = (!isExercise(selected) && wantsSnapshots) || results.some(({ stage }) => stage === 6);
   return (
-    <Row className={styles.spread}>
-      <ol className={styles.stages} aria-label={words.checklist} data-outdated={isOutdated}>
-        {STAGES.slice(0, hasSixth ? 6 : 5).map((stage) => {
-          const state = progress?.stage === stage ? 'running' : stageState(results.find((result) => result.stage === stage));
-          return (
-            <li key={stage} data-state={state}>
-              <button type="button" title={words.status(words.stageStates[state], guide.goals[stage])} onClick={onExplain}>
-                <i aria-hidden="true">{state === 'waiting' || state === 'running' ? stage : MARKS[state]}</i>
-                {names[stage]} <span className="hidden-text">{words.stageStates[state]}</span>
-              </button>
-            </li>
-          );
-        })}
-      </ol>
-      {offersSnapshots && (
-        <label className={styles.option}>
-          <input type="checkbox" checked={wantsSnapshots} onChange={() => useWorkbench.setState({ wantsSnapshots: !wantsSnapshots })} />
-          {words.withSnapshots}
-        </label>
-      )}
-    </Row>
+    <ol className={styles.stages} aria-label={words.checklist} data-outdated={isOutdated}>
+      {STAGES.slice(0, hasSixth ? 6 : 5).map((stage) => {
+        const state = progress?.stage === stage ? 'running' : stageState(results.find((result) => result.stage === stage));
+        return (
+          <li key={stage} data-state={state}>
+            <button type="button" title={words.status(words.stageStates[state], guide.goals[stage])} onClick={onExplain}>
+              <i aria-hidden="true">{state === 'waiting' || state === 'running' ? stage : MARKS[state]}</i>
+              {names[stage]} <span className="hidden-text">{words.stageStates[state]}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** Adds the sixth stage to the next check. */
+export function SnapshotsOption(): ReactNode {
+  const { panel: words } = useWords(OWN_WORDS).own;
+  const wantsSnapshots = useWorkbench((state) => state.wantsSnapshots);
+  return (
+    <label className={`${styles.option} ${styles.snapshots}`}>
+      <input type="checkbox" checked={wantsSnapshots} onChange={() => useWorkbench.setState({ wantsSnapshots: !wantsSnapshots })} />
+      {words.withSnapshots}
+    </label>
   );
 }
 

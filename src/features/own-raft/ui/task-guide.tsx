@@ -29,7 +29,7 @@ export function TaskLink(): ReactNode {
 export function TaskGuide(): ReactNode {
   const { guide: words, panel, stages } = useWords(OWN_WORDS).own;
   return (
-    <OverStage id={GUIDE_ID} className={styles.guide} aria-label={panel.task} tabIndex={0}>
+    <OverStage hidesPlayback id={GUIDE_ID} className={styles.guide} aria-label={panel.task} tabIndex={0}>
       <h2>{words.title}</h2>
       <ol>
         {STAGES.map((stage) => (

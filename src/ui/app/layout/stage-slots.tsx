@@ -7,7 +7,12 @@ export function AboveStage({ className = '', ...rest }: ComponentProps<'section'
   return <section className={`${styles.above} ${className}`} {...rest} />;
 }
 
-/** Takes the place of the stage and its caption, which keep their sizes. */
-export function OverStage({ className = '', ...rest }: ComponentProps<'section'>): ReactNode {
-  return <section className={`${styles.over} ${className}`} {...rest} />;
+interface OverStageProps extends ComponentProps<'section'> {
+  /** The content is not about the run, so the controls of playback and the commands go too. */
+  readonly hidesPlayback?: boolean;
+}
+
+/** Takes the place of the stage and its caption, which stay mounted. */
+export function OverStage({ className = '', hidesPlayback, ...rest }: OverStageProps): ReactNode {
+  return <section className={`${styles.over} ${className}`} data-hides-playback={hidesPlayback} {...rest} />;
 }

@@ -57,13 +57,11 @@ export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditor
     [syntax],
   );
   useEffect(() => {
-    if (view !== undefined && findings !== undefined)
-      view.dispatch(
-        setDiagnostics(
-          view.state,
-          findings.map((finding) => diagnosticOf(view.state.doc, finding)),
-        ),
-      );
+    if (view === undefined || findings === undefined) return;
+    const diagnostics = findings.map((finding) => diagnosticOf(view.state.doc, finding));
+    // A list of errors below the editor can take the room of the line that is being typed.
+    const keepCursor = view.hasFocus ? [{ scrollIntoView: true }] : [];
+    view.dispatch(setDiagnostics(view.state, diagnostics), ...keepCursor);
   }, [view, findings]);
   return (
     <>

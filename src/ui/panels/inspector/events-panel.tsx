@@ -1,7 +1,8 @@
-/** Lists the key events of the run, or all events. A click on a row shows its step. Only the visible rows are rendered. */
+/** Lists the key events of the run and the current step, or all events. A click shows a row's step. Only the visible rows are rendered. */
 
 import { memo, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
-import type { Frame } from '#sim';
+import { isMoving } from '#session';
+import type { Frame, FrameNumber } from '#sim';
 import { concerns } from '#view/frame';
 import { stepAt } from '#view/step';
 import { placeAtMost } from '#view/timeline';
@@ -40,14 +41,35 @@ export function EventsPanel() {
   );
 }
 
-function EventList({ all }: { readonly all: boolean }) {
+interface Listing {
+  readonly count: number;
+  /** The place of the highlighted row, or -1. */
+  readonly current: number;
+  readonly frameAt: (place: number) => FrameNumber;
+  /** The current step, if it has a row although it is not a key event. */
+  readonly extraStep: FrameNumber | undefined;
+}
+
+function useListing(all: boolean): Listing {
   const session = useSession();
   const keyFrames = useSessionState(() => session.keyEvents().frames());
   const count = useSessionState(({ head }) => (all ? head + 1 : keyFrames.length));
-  const current = useSessionState(({ cursor }) => (all ? cursor : placeAtMost(keyFrames, cursor)));
+  const latest = useSessionState(({ cursor }) => (all ? cursor : placeAtMost(keyFrames, cursor)));
+  // Playback passes many steps between two key events, and a row for each of them would make the list flicker.
+  const extraStep = useSessionState((state) =>
+    all || isMoving(state) || keyFrames[placeAtMost(keyFrames, state.cursor)] === state.cursor ? undefined : state.cursor,
+  );
+  if (extraStep === undefined) return { count, current: latest, frameAt: (place) => (all ? place : (keyFrames[place] ?? 0)), extraStep };
+  const current = latest + 1;
+  const frameAt = (place: number): FrameNumber => (place === current ? extraStep : (keyFrames[place > current ? place - 1 : place] ?? 0));
+  return { count: count + 1, current, frameAt, extraStep };
+}
+
+function EventList({ all }: { readonly all: boolean }) {
+  const session = useSession();
+  const { count, current, frameAt, extraStep } = useListing(all);
   const selection = useSessionState((state) => state.selection);
   const cause = useCauses(selection?.type === 'event' ? selection.frame : undefined);
-  const frameAt = (place: number) => (all ? place : (keyFrames[place] ?? 0));
   const { box, list, first, last, onScroll } = useRows(count, current);
   const rows = [];
   for (let place = first; place <= last; place++) {
@@ -59,6 +81,7 @@ function EventList({ all }: { readonly all: boolean }) {
         frame={frame}
         isKeyEvent={!all}
         place={place}
+        extraStep={place > current ? extraStep : undefined}
         current={place === current}
         ahead={place > current}
         lit={concerns(selection, frame)}
@@ -135,6 +158,8 @@ interface EventRowProps {
   /** The row stands for a key event, which can include an earlier frame. */
   readonly isKeyEvent: boolean;
   readonly place: number;
+  /** An earlier step that is listed only because it is the current one. */
+  readonly extraStep: FrameNumber | undefined;
   readonly current: boolean;
   /** Known, but after the frame shown: we are looking back. */
   readonly ahead: boolean;
@@ -144,15 +169,21 @@ interface EventRowProps {
   readonly cause: Cause;
 }
 
-const EventRow = memo(function EventRow({ frame, isKeyEvent, place, current, ahead, lit, cause }: EventRowProps) {
+const EventRow = memo(function EventRow({ frame, isKeyEvent, place, extraStep, current, ahead, lit, cause }: EventRowProps) {
   const session = useSession();
   const text = useText();
   const { number } = frame;
   const { event } = frame;
   useScenes();
   const isDetailed = useMoreDetail();
-  const step = isKeyEvent ? stepAt({ ...narratedRun(session), outcomes: undefined }, number, isDetailed).sentences(text) : undefined;
-  const what = step ? [step.headline.text, step.event?.text ?? []].flat().join(' · ') : describeEvent(session, number, text).headline;
+  const told = (step: FrameNumber): string => {
+    const { headline, event } = stepAt({ ...narratedRun(session), outcomes: undefined }, step, isDetailed).sentences(text);
+    return [headline.text, event?.text ?? []].flat().join(' · ');
+  };
+  // A key event can tell the current step together with its later effect, but the current step must not seem to lie ahead.
+  const story = isKeyEvent ? told(number) : undefined;
+  const isToldAlready = extraStep !== undefined && story === told(extraStep);
+  const what = story === undefined || isToldAlready ? describeEvent(session, number, text).headline : story;
   return (
     <li className={styles.row} style={{ top: place * ROW, height: ROW }}>
       <button

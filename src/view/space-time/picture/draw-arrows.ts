@@ -100,24 +100,25 @@ function ticketShapes({ text }: Ticket, box: Box, ink: string): readonly Shape[]
   return [filled(roundedRectangle(box, 9), 'surface', { stroke: ink, width: 1.4, dash: '3 2' }), label(centre, text, ink, { bold: true })];
 }
 
-/** Returns the place of the cross, and names the receivers beside it. In true time that needs free room. */
+/** Returns the place of the cross, and names the receivers beside it unless they are obvious. In true time that needs free room. */
 function placeLoss(canvas: Canvas, arrow: Arrow, loss: Loss): Point {
   const { grid, diagram, space, text, spacing } = canvas;
   const along = Math.max(positionOf(canvas, loss), positionOf(canvas, arrow.from) + 6);
   const lane = lossLane(diagram.lanes, arrow, loss);
   const point = pointAt(grid, along, laneCentre(grid, lane));
-  const words = lossWords(arrow, text);
+  const words = lossWords(diagram.lanes, arrow, loss, text);
   const width = widthOf(words);
   const centre = grid.isDown ? { x: point.x, y: point.y + LINE - 1 } : { x: point.x + 6 + width / 2, y: point.y };
   const box = boxAround(centre, width, LINE - 3);
   const isCut = (grid.isDown ? box.y : box.x) < canvas.window[0];
-  if (!isCut && (spacing.axis === 'order' || space.claim([box], Number.POSITIVE_INFINITY) !== undefined)) {
+  if (words !== '' && !isCut && (spacing.axis === 'order' || space.claim([box], Number.POSITIVE_INFINITY) !== undefined)) {
     space.take(box);
     canvas.labels.push(filled(roundedRectangle(boxAround(centre, width + 3, LINE - 2), 3), 'surface'), label(centre, words, 'violation'));
   }
   canvas.labels.push(...lossShapes(point));
   space.take(boxAround(point, 9, 9));
-  if (grid.isDown) for (const spans of canvas.covered.slice(lane - 0.5, lane + 1.5)) spans.push([along, box.y + box.height]);
+  if (grid.isDown)
+    for (const spans of canvas.covered.slice(lane - 0.5, lane + 1.5)) spans.push([along, words === '' ? along + 5 : box.y + box.height]);
   return point;
 }
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { randomRun } from '../../summary/random-run.testkit.ts';
 import { EN } from '../../text/en.ts';
 import { diagramOf, gridOf, gridShape, layOut, pictureOf } from '../index.ts';
+import { lossWords } from './sizes.ts';
 
 test.each(['natural', 'tightest'])(
   'in %s diagrams of random runs, no note stands directly above or below another event’s entries',
@@ -23,3 +24,11 @@ test.each(['natural', 'tightest'])(
     expect(checked).toBeGreaterThan(20);
   },
 );
+
+test('a lost message names its receivers, unless its cross stands directly before the only one', () => {
+  const lanes = { own: [1, 2, 3], shared: [4, 5] };
+  const words = (from, receivers, isImmediate) =>
+    lossWords(lanes, { flights: receivers.map((to) => ({ message: { from, to } })) }, { isImmediate }, EN);
+  expect([words(1, [3], false), words(2, [3], true), words(2, [1], true)]).toEqual(['', '', '']);
+  expect([words(1, [3], true), words(1, [2, 3], true), words(3, [4], false)]).toEqual(['to 3', 'to 2 3', 'to 4']);
+});

@@ -279,22 +279,23 @@ class Columns {
     if (arrow === undefined) return this.#cursor;
     const row = lossLane(this.#diagram.lanes, arrow, loss);
     const slope = SLOPE[this.#density];
-    if (this.#grid.isDown) return this.#placeLossBetween(loss, row);
+    const words = lossWords(this.#diagram.lanes, arrow, loss, this.#text);
+    if (this.#grid.isDown) return this.#placeLossBetween(loss, row, words === '' ? 0 : LINE);
     const position = Math.max(
       this.#cursor + (loss.isImmediate ? 0 : 4),
       this.#afterCauses(loss) + slope / 3,
       (this.#rows.get(row) ?? 0) + 8,
     );
-    this.#rows.set(row, position + widthOf(lossWords(arrow, this.#text)) + 6);
+    this.#rows.set(row, position + widthOf(words) + 6);
     this.#cursor = Math.max(this.#cursor, position - 2 * slope);
     return position;
   }
 
   /** Where time runs downwards, the words of a loss are wider than the gap, so they take a row of both lanes. */
-  #placeLossBetween(loss: Loss, row: number): number {
+  #placeLossBetween(loss: Loss, row: number, labelHeight: number): number {
     const beside = this.#lanes.slice(row - 0.5, row + 1.5);
     const position = Math.max(this.#cursor, this.#afterCauses(loss), ...beside.map(({ mark, name }) => Math.max(mark, name) + 4));
-    for (const lane of beside) lane.mark = position + LINE + 6;
+    for (const lane of beside) lane.mark = position + labelHeight + 6;
     return position;
   }
 

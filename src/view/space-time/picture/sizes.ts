@@ -108,9 +108,12 @@ export function lossLane(lanes: Lanes, { flights: [{ message }] }: Arrow, { isIm
   return isImmediate ? source + half : target - half;
 }
 
-export function lossWords({ flights }: Arrow, text: Catalogue): string {
-  const receivers = [...new Set(flights.map(({ message }) => message.to))].sort((a, b) => a - b);
-  return text.spaceTime.lostTo(idRanges(receivers, 4).join(' '));
+/** Names the receivers of a lost message. Is empty if the cross stands directly before the lane of the only receiver. */
+export function lossWords(lanes: Lanes, arrow: Arrow, loss: Loss, text: Catalogue): string {
+  const receivers = [...new Set(arrow.flights.map(({ message }) => message.to))].sort((a, b) => a - b);
+  const [first = 0] = receivers;
+  const isBeforeLane = lanes.own.includes(first) && Math.abs(laneOf(lanes, first) - lossLane(lanes, arrow, loss)) < 1;
+  return receivers.length === 1 && isBeforeLane ? '' : text.spaceTime.lostTo(idRanges(receivers, 4).join(' '));
 }
 
 export function widest(lines: readonly string[]): number {

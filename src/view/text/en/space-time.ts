@@ -78,7 +78,7 @@ export const SPACE_TIME_EN = {
     several: 'that many nodes do so; drawn at the first',
     reply: 'reply',
     empty: (name: string) => `empty ${name}`,
-    lost: 'lost message, with its receivers',
+    lost: 'lost message, to the next lane or to the nodes named',
     waiting: 'message that waits',
     partition: 'partition',
   },

@@ -79,7 +79,7 @@ export const SPACE_TIME_ZH: Words<typeof SPACE_TIME_EN> = {
     several: '这么多节点都如此；画在最早的一个处',
     reply: '回复',
     empty: (name) => `空的 ${name}`,
-    lost: '丢失的消息及其接收者',
+    lost: '丢失的消息，发往下一条泳道或标出的节点',
     waiting: '等待中的消息',
     partition: '网络分区',
   },
