@@ -5,6 +5,7 @@ import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Command, Frame, FrameNumber, GivenLogs, NodeView } from '#sim';
 import { entriesOf, LIMITS, LocalRun, NEW_CLUSTER } from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
+import { OPTIONS, PAPER_OPTIONS } from './demonstration-options.ts';
 import { type Append, commonLength, logOf, nodeIdsOf, playRound, type Round, type TermLog, termLogsOf } from './model.ts';
 import { rowOf } from './rows.ts';
 import { withWholeLogs } from './whole-logs.ts';
@@ -17,11 +18,6 @@ export interface Demonstration {
   /** The rounds as they were played. They lead to the same logs as those asked for, but a node may get its entries in another round. */
   readonly rounds: readonly Round[];
 }
-
-/** One entry per message and one message at a time, so that an append can stop after any entry. Elections start only by command. */
-const OPTIONS = { maxSizePerMsg: 0, maxInflightMsgs: 1, jitter: 0, electionTick: 60_000, heartbeatTick: 1_000 } as const;
-
-const PAPER_OPTIONS = { algorithm: 'paper', jitter: 0, electionTick: 60_000, heartbeatTick: 200 } as const;
 
 /** The events that the director waits for one thing. The longest is a log of 64 entries sent to 8 followers. */
 const PATIENCE = 10_000;
@@ -46,13 +42,6 @@ export function demonstrateHistory(name: string, logs: GivenLogs, history: reado
     (paper && new Director(empty, withWholeLogs(termLogsOf(empty), history), paper).play(name, false)) ??
     new Director(empty, history).play(name, false)
   );
-}
-
-/** The options with which a user continues from a run: a demonstration's own are replaced by the defaults. */
-export function withoutDemonstrationOptions(cluster: ClusterSetup): ClusterSetup {
-  const has = (options: Partial<ClusterSetup>): boolean =>
-    Object.entries(options).every(([option, value]) => cluster[option as keyof ClusterSetup] === value);
-  return has(OPTIONS) ? NEW_CLUSTER : has(PAPER_OPTIONS) ? { ...NEW_CLUSTER, algorithm: 'paper' } : cluster;
 }
 
 class Stuck extends Error {}
