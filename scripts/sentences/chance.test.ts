@@ -1,5 +1,5 @@
 /** A comparison states a difference only if the change caused it, and not because another node happened to win an election. */
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { ADDRESSABLE_RULES, completed, PRESETS, readScenarioFile, readVersus, runScenarioFile, secondRunInSteps } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
@@ -44,6 +44,10 @@ describe('against the same file, written with the change', () => {
     ['etcd', 'without 2'],
   ];
 
+  /** Several changes are compared with the same run. */
+  const firstRuns = new Map();
+  afterAll(() => firstRuns.clear());
+
   /** The answer that each client has at the end of the file. */
   function answersOf({ calls }) {
     return calls.map(({ op, result }) => `${op.value} ${result === undefined ? 'waits' : result.ok}`);
@@ -53,7 +57,9 @@ describe('against the same file, written with the change', () => {
     const options = { algorithm, voters: 5, firstTimeouts: FIRST_TIMEOUTS };
     const [name, value] = change.split(' ');
     const whole = [...steps, 'after 400ms: wait'];
-    const first = playFile(seed, options, whole);
+    const key = [algorithm, seed, ...steps].join();
+    const first = firstRuns.get(key) ?? playFile(seed, options, whole);
+    firstRuns.set(key, first);
     const written =
       name === 'without' ? playFile(seed, options, whole.toSpliced(value - 1, 1)) : playFile(seed, { ...options, [name]: value }, whole);
     const compared = await compare(first, change);

@@ -11,7 +11,7 @@ import { Random } from '#raft';
 import { sampleSize } from '#testkit/sample';
 import { processorMillis } from '#testkit/sim/processor-time';
 import { readScenarioFile } from '../file/read.ts';
-import { PRESETS, presetScenario } from '../presets/library.ts';
+import { PRESETS, presetHead, presetScenario } from '../presets/library.ts';
 import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { presetLinkLengths } from '../sample/link-length.ts';
 import { randomScenario } from '../sample/random.ts';
@@ -28,7 +28,9 @@ const SAMPLE_FLOOR = sampleSize(20, 4);
 const SLOW = 100;
 const AGAIN = 5;
 
-const anyPreset = (id: string, seed: number | undefined): Scenario | undefined => presetScenario(id, seed, WITH_PROGRAMS);
+/** A preset's own seed is passed as undefined, under which other tests have already played it. */
+const anyPreset = (id: string, seed: number | undefined): Scenario | undefined =>
+  presetScenario(id, seed === presetHead(id)?.seed ? undefined : seed, WITH_PROGRAMS);
 
 const SCENARIOS: readonly Scenario[] = [
   ...PRESETS.map(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) as Scenario),
