@@ -58,7 +58,7 @@ export const ADVICE_EN = {
     steadyWrites: 'The steady client sends about that many writes. For an exact number, write one “put” for each.',
     heartbeat: 'A leader sends heartbeats by itself, except in manual mode, where “timeout” makes it send them.',
     option:
-      'A step cannot change a setting. Options stand in the section “cluster:”, as in “latency: 50ms”, and “seed: 3” stands above it.',
+      'A step cannot change a setting. Put an option such as “latency: 50ms” in the section “cluster:”, and “seed: 3” above that section.',
     combined: 'Only expressions can be combined with “and”, so each of these conditions needs its own step.',
     negated: 'A “value” condition cannot be negated, so it states the value that the key should have instead.',
     applied: 'A node has a value once it has applied the committed write.',
