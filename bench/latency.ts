@@ -1,6 +1,6 @@
 /** Elapsed time from a user's action to its picture: opening a link, a step's first movement, the step after a command, and the browser's Back. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
@@ -9,18 +9,20 @@ import { type Browser, chromium, type Page } from 'playwright';
 import { launchOptions } from '../scripts/testing/find-browser.mjs';
 import { type Context, type Figure, figure } from './benchmark.ts';
 import { median } from './in-browser.ts';
+import { measureOpenings } from './link-opening.ts';
 
 const LINK = '#leader-crash?step=116';
-/** A round trip of 165 ms, and 8 Mbit/s. */
-const MOBILE_NETWORK = { offline: false, latency: 165, downloadThroughput: 1_000_000, uploadThroughput: 1_000_000 };
 const CONTENT_TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' };
 
 export async function benchmark({ dist, isSmoke }: Context): Promise<readonly Figure[]> {
-  const compressed = new Map<string, Buffer>();
+  const files = readdirSync(dist, { recursive: true, withFileTypes: true }).filter(
+    (entry) => entry.isFile() && !entry.name.endsWith('.map'),
+  );
+  const paths = files.map(({ parentPath, name }) => join(parentPath, name));
+  const compressed = new Map(paths.map((path) => [path, gzipSync(readFileSync(path))]));
   const server = createServer((request, response) => {
     const path = join(dist, new URL(request.url ?? '/', 'http://127.0.0.1').pathname.replace(/\/$/, '/index.html'));
-    if (!existsSync(path)) return void response.writeHead(404).end();
-    compressed.set(path, compressed.get(path) ?? gzipSync(readFileSync(path)));
+    if (!compressed.has(path)) return void response.writeHead(404).end();
     const headers = { 'content-encoding': 'gzip', 'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream' };
     response.writeHead(200, headers).end(compressed.get(path));
   });
@@ -28,11 +30,8 @@ export async function benchmark({ dist, isSmoke }: Context): Promise<readonly Fi
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   const browser = await chromium.launch(launchOptions());
   try {
-    // The first visit fills the server's cache of compressed files.
-    await inNewProfile(browser, (page) => openLink(page, address + LINK, false));
     return [
-      ...(await inNewProfile(browser, (page) => openLink(page, address + LINK, false))),
-      ...(await inNewProfile(browser, (page) => openLink(page, address + LINK, true))),
+      ...(await measureOpenings(browser, address)),
       figure('From a key to the first movement', await inNewProfile(browser, (page) => firstMovement(page, address)), 'ms'),
       figure('The step after a command, 50 nodes', await inNewProfile(browser, (page) => stepAfterCommand(page, address)), 'ms'),
       figure('Back to a long run', await inNewProfile(browser, (page) => goBack(page, address, isSmoke ? 200 : 20_000)), 'ms'),
@@ -48,9 +47,9 @@ async function inNewProfile<Result>(browser: Browser, measure: (page: Page) => P
   return measure(page).finally(() => page.close());
 }
 
-/** Runs in the page. Performs the action, and resolves to the milliseconds from it, or from the navigation, to the step's picture and headline. */
+/** Runs in the page. Performs the action, and resolves to the milliseconds from it to the step's picture and headline. */
 function untilShown({ step, action }: { readonly step: number; readonly action?: 'step' | 'back' }): Promise<number> {
-  const start = action === undefined ? 0 : performance.now();
+  const start = performance.now();
   if (action === 'back') history.back();
   if (action === 'step') document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '.', bubbles: true }));
   return new Promise((resolve) => {
@@ -61,27 +60,6 @@ function untilShown({ step, action }: { readonly step: number; readonly action?:
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
-  });
-}
-
-async function openLink(page: Page, url: string, isMobile: boolean): Promise<readonly Figure[]> {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Network.enable');
-  if (isMobile) await devtools.send('Network.emulateNetworkConditions', MOBILE_NETWORK);
-  await page.goto(url, { waitUntil: 'commit' });
-  const finished = await page.evaluate(untilShown, { step: 116 });
-  const name = `A link on ${isMobile ? '4G' : 'loopback'}`;
-  return [figure(`${name}: first paint`, await page.evaluate(firstPaint), 'ms'), figure(`${name}: finished step`, finished, 'ms')];
-}
-
-/** Runs in the page. Resolves to the time of the first contentful paint, so a blank background does not count. */
-function firstPaint(): Promise<number> {
-  return new Promise((resolve) => {
-    const observer = new PerformanceObserver((entries) => {
-      const [paint] = entries.getEntriesByName('first-contentful-paint');
-      if (paint !== undefined) resolve(paint.startTime);
-    });
-    observer.observe({ type: 'paint', buffered: true });
   });
 }
 
