@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { normalizePath, type Plugin } from 'vite';
+import type { PlayedTables } from './play-presets.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const TABLE = normalizePath(resolve(ROOT, 'src/scenario/presets/played-table.ts'));
@@ -11,24 +12,22 @@ const TABLE = normalizePath(resolve(ROOT, 'src/scenario/presets/played-table.ts'
 const ONE_PRESET = /\.raft\?raw&played$/;
 
 export function playedPresets(): Plugin {
-  let printed: Promise<{ readonly stdout: string }> | undefined;
+  let tables: Promise<PlayedTables> | undefined;
   return {
     name: 'played-presets',
     enforce: 'pre',
     buildStart() {
-      printed = promisify(execFile)(process.execPath, ['scripts/run.mjs', 'scripts/build/print-presets.ts'], {
-        cwd: ROOT,
-        maxBuffer: 2 ** 24,
-      });
+      const script = ['scripts/run.mjs', 'scripts/build/print-presets.ts'];
+      tables = promisify(execFile)(process.execPath, script, { cwd: ROOT, maxBuffer: 2 ** 24 }).then(({ stdout }) => JSON.parse(stdout));
     },
     load: {
       filter: { id: [TABLE, ONE_PRESET] },
       async handler(id) {
-        const table = (await printed)?.stdout ?? '{}';
-        if (id === TABLE) return `export const PLAYED = ${table};`;
+        const { played = {}, built = {} } = (await tables) ?? {};
+        if (id === TABLE) return `export const PLAYED = ${JSON.stringify(played)};`;
         const path = id.slice(0, id.lastIndexOf('?'));
-        const [text, played] = [readFileSync(path, 'utf8'), JSON.parse(table)[basename(path, '.raft')]];
-        return `export default ${JSON.stringify(text)};\nexport const played = ${JSON.stringify(played)};`;
+        const [text, json] = [readFileSync(path, 'utf8'), built[basename(path, '.raft')]];
+        return `export default ${JSON.stringify(text)};\nexport const built = ${JSON.stringify(json)};`;
       },
     },
   };

@@ -116,14 +116,18 @@ export type { Possibility } from './given/possible.ts';
 export { HISTORY_BUDGET, possibilityOf } from './given/possible.ts';
 export type { ReadLogs } from './given/rows.ts';
 export { logsOfTerms, parseLogs, printLogs, withStatedTerms } from './given/rows.ts';
-export type { LinkContent, LinkLimits, PresetLookup } from './link/codec.ts';
-export { decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS } from './link/codec.ts';
+export type { LinkContent, LinkLimits, LinkNeeds, PayloadReaders, PresetLookup } from './link/codec.ts';
+export { decodeLinkWith, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, needsOfLink } from './link/codec.ts';
+export { decodeLink } from './link/decode-link.ts';
 export type { LinkedLesson } from './link/lesson-link.ts';
 export { encodeLessonLink } from './link/lesson-link.ts';
+export { decodeLessonPath } from './link/read-lesson-link.ts';
 export { fragmentParameters, RUN_PARAMETERS, repairFragment, repairSearch } from './link/repair.ts';
 export { RUN_TITLE_LENGTH, runTitleOf } from './link/title.ts';
-export { deflate, inflate } from './pack/deflate.ts';
+export { deflate } from './pack/deflate.ts';
+export { inflate } from './pack/inflate.ts';
 export { plainOf } from './plain-text.ts';
+export { BuiltPreset } from './presets/built-preset.ts';
 export type { ChapterName, Preset } from './presets/library.ts';
 export {
   CHAPTERS,
@@ -140,8 +144,9 @@ export {
   realBugOf,
 } from './presets/library.ts';
 export { openingScenario } from './presets/opening.ts';
+export type { PlayablePreset, PresetWords } from './presets/playable-preset.ts';
 export { fileOfRun } from './presets/preset-file.ts';
-export { PresetSource, type PresetWords } from './presets/preset-source.ts';
+export { PresetSource } from './presets/preset-source.ts';
 export type { Sketch } from './presets/sketch.ts';
 export { presetSketch } from './presets/sketch.ts';
 export type { Decoded, Problem, ProblemCode } from './problem.ts';

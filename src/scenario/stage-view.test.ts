@@ -3,7 +3,8 @@ import { bookmarksOf } from './bookmark-text.ts';
 import { printScenarioFile } from './file/print.ts';
 import { readScenarioFile } from './file/read.ts';
 import { runScenarioFile } from './file/run.ts';
-import { decodeLink, encodeLink } from './link/codec.ts';
+import { encodeLink } from './link/codec.ts';
+import { decodeLink } from './link/decode-link.ts';
 import { presetScenario, presetStart } from './presets/library.ts';
 
 function play(text) {

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SETUP } from '#sim';
 import { BOOKMARK_LENGTH } from '../bookmark.ts';
 import { bookmarkOf } from '../bookmark-text.ts';
-import { decodeLink, encodeLink, type PresetLookup } from '../link/codec.ts';
+import { encodeLink, type PresetLookup } from '../link/codec.ts';
+import { decodeLink } from '../link/decode-link.ts';
 import type { Breakpoint } from './breakpoint.ts';
 import { BREAKPOINTS_KEPT, readBreakpoint, readSet, writeBreakpoint, writeSet } from './breakpoint-text.ts';
 

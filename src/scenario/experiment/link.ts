@@ -3,7 +3,9 @@
  *
  *   #experiment?file=v1/<payload>   payload = base64url(deflate-raw(source text))
  */
-import { deflate, inflate } from '../pack/deflate.ts';
+
+import { deflate } from '../pack/deflate.ts';
+import { inflate } from '../pack/inflate.ts';
 import { type Decoded, problem } from '../problem.ts';
 
 export async function packExperiment(source: string): Promise<string> {

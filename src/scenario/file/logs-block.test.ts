@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { LocalRun, roleOf } from '#sim';
 import { logsOfFrame } from '../given/of-frame.ts';
-import { decodeLink, encodeLink } from '../link/codec.ts';
+import { encodeLink } from '../link/codec.ts';
+import { decodeLink } from '../link/decode-link.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import { printScenarioFile } from './print.ts';
 import { readScenarioFile, type ScenarioFile } from './read.ts';

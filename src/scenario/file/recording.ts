@@ -1,6 +1,6 @@
 /** The key `recording`: the run of a changed or a user's program, packed as in a link. The file plays its answers, and no code runs. */
 import type { ClusterSetup, FrameNumber } from '#sim';
-import { inflate } from '../pack/deflate.ts';
+import { inflate } from '../pack/inflate.ts';
 import { readJson } from '../pack/json.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';

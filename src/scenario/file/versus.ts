@@ -7,7 +7,8 @@
  */
 import { type ClusterSetup, LIMITS } from '#sim';
 import { comparisonLimit } from '../comparison-limits.ts';
-import { deflate, INFLATED_LIMIT, inflate } from '../pack/deflate.ts';
+import { deflate, INFLATED_LIMIT } from '../pack/deflate.ts';
+import { inflate } from '../pack/inflate.ts';
 import { readJson } from '../pack/json.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';

@@ -10,7 +10,8 @@ import { runScenarioFile } from '../file/run.ts';
 import { presetScenario } from '../presets/library.ts';
 import type { Scenario } from '../scenario.ts';
 import { readBookmarks } from './bookmarks.ts';
-import { decodeLink, encodeLink } from './codec.ts';
+import { encodeLink } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 
 const scenario = presetScenario('calm-election', undefined) as Scenario;
 const packed = (value: unknown) => deflateRawSync(JSON.stringify(value)).toString('base64url');

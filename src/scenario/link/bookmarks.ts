@@ -3,9 +3,11 @@
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
 import { bookmarkOf, NOTE_AFTER } from '../bookmark-text.ts';
-import { deflate, inflate } from '../pack/deflate.ts';
+import { deflate } from '../pack/deflate.ts';
+import type { inflate } from '../pack/inflate.ts';
 import { readJson } from '../pack/json.ts';
 import { formatPoint, parsePoint } from '../point-text.ts';
+import type { Decoded } from '../problem.ts';
 import { formatView, parseView } from '../stage-view.ts';
 
 /** The parameters of a link, by name. */
@@ -30,17 +32,16 @@ export interface ReadBookmarks {
   readonly found: number;
 }
 
-/** Never throws. `marks` and `beats`: the parameters of these names. */
-export function readBookmarks(marks: readonly string[], beats: readonly string[]): ReadBookmarks {
-  const packed = beats.flatMap(readBeats);
+/** Never throws. `marks` and `beats` are the parameters of these names, and `unpack` is needed only for the latter. */
+export function readBookmarks(marks: readonly string[], beats: readonly string[], unpack: typeof inflate): ReadBookmarks {
+  const packed = beats.flatMap((payload) => readBeats(unpack(payload)));
   const all = [...marks.map(readMark), ...packed.map(readBeat)];
   const byFrame = new Map(all.slice(0, BOOKMARKS_KEPT).flatMap((each) => (each === undefined ? [] : [[each.frame, each]])));
   return { bookmarks: [...byFrame.values()], found: all.length };
 }
 
 /** What cannot be unpacked stands for one beat that cannot be read. */
-function readBeats(packed: string): readonly unknown[] {
-  const text = inflate(packed);
+function readBeats(text: Decoded<string>): readonly unknown[] {
   const raw = text.ok ? readJson(text.value)?.value : undefined;
   return Array.isArray(raw) ? raw : [undefined];
 }

@@ -2,9 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#sim';
 import { DEFAULT_SETUP, LIMITS } from '#sim';
-import { deflate, INFLATED_LIMIT, inflate } from '../pack/deflate.ts';
+import { deflate, INFLATED_LIMIT } from '../pack/deflate.ts';
+import { inflate } from '../pack/inflate.ts';
 import type { Scenario } from '../scenario.ts';
-import { decodeLink, encodeLink, FRAGMENT_LIMIT, type PresetLookup } from './codec.ts';
+import { encodeLink, FRAGMENT_LIMIT, type PresetLookup } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 
 const calm = (seed: number): Scenario => ({ version: 1, name: 'calm', seed, cluster: DEFAULT_SETUP, acts: [] });
 const presets: PresetLookup = (id, seed) => (id === 'calm' ? calm(seed ?? 7) : undefined);

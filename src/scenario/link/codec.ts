@@ -17,14 +17,16 @@
 import { LIMITS } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
 import { BREAKPOINTS_KEPT, readSet, type SetBreakpoint, writeSet } from '../condition/breakpoint-text.ts';
-import { deflate, INFLATED_LIMIT, inflate } from '../pack/deflate.ts';
+import { deflate, INFLATED_LIMIT } from '../pack/deflate.ts';
+import type { inflate } from '../pack/inflate.ts';
 import { readJson } from '../pack/json.ts';
 import { type Decoded, problem } from '../problem.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import { formatView, isViewAvailable, parseView, type StageView } from '../stage-view.ts';
 import { readBookmarks, writeBookmarks } from './bookmarks.ts';
-import { decodeLessonPath, encodeLessonLink, LESSON_PATH, type LinkedLesson } from './lesson-link.ts';
+import { encodeLessonLink, LESSON_PATH, type LinkedLesson } from './lesson-link.ts';
+import type { decodeLessonPath } from './read-lesson-link.ts';
 import { repairFragment } from './repair.ts';
 import { readTitle, writeTitle } from './title.ts';
 
@@ -42,6 +44,9 @@ export interface LinkLimits {
 
 /** Signs of punctuation that are tried away from the end of a breakpoint. */
 const TRAILING_SIGNS = 4;
+
+const MAX_SEED = 0xffff_ffff;
+const PACKED_PATH = /^v(\d{1,4})\//;
 
 const SENT: LinkLimits = { fragment: FRAGMENT_LIMIT, inflated: INFLATED_LIMIT };
 
@@ -99,23 +104,62 @@ export async function encodeLink(content: LinkContent, presets: PresetLookup): P
   return `#v1/${await deflate(JSON.stringify(toCompact(scenario)))}${query(place)}`;
 }
 
-/** Never throws: whatever the text, the answer is a scenario within the limits or one problem. */
-export function decodeLink(fragment: string, presets: PresetLookup, limits: LinkLimits = SENT): Decoded<LinkContent> {
-  if (fragment.length > limits.fragment) return problem('too-long');
+/** The code that reads the payloads of a link. The page downloads each part only for a link that needs it. */
+export interface PayloadReaders {
+  readonly inflate: typeof inflate;
+  readonly decodeLessonPath: typeof decodeLessonPath;
+}
+
+/** What has to be loaded before a link can be decoded. */
+export interface LinkNeeds {
+  readonly inflate: boolean;
+  readonly decodeLessonPath: boolean;
+  /** The link's path, which may be the id of a preset. */
+  readonly preset: string;
+  /** The seed with which that preset is played; undefined for its own. */
+  readonly seed: number | undefined;
+}
+
+export function needsOfLink(fragment: string): LinkNeeds {
+  const { path, parameters } = partsOf(fragment);
+  const isLesson = path.startsWith(LESSON_PATH);
+  const seed = numberOf(parameters, 'seed', MAX_SEED);
+  return {
+    inflate: isLesson || PACKED_PATH.test(path) || parameters.has('beats'),
+    decodeLessonPath: isLesson,
+    preset: path,
+    seed: seed === 'bad' ? undefined : seed,
+  };
+}
+
+function partsOf(fragment: string): { readonly path: string; readonly parameters: URLSearchParams } {
   const body = repairFragment(fragment).slice(1);
   const cut = body.indexOf('?');
-  const path = cut < 0 ? body : body.slice(0, cut);
-  const parameters = new URLSearchParams(cut < 0 ? '' : body.slice(cut + 1));
+  return { path: cut < 0 ? body : body.slice(0, cut), parameters: new URLSearchParams(cut < 0 ? '' : body.slice(cut + 1)) };
+}
+
+/** Like `decodeLink`, but it calls only those of the `readers` that `needsOfLink` asks for. */
+export function decodeLinkWith(
+  readers: PayloadReaders,
+  fragment: string,
+  presets: PresetLookup,
+  limits: LinkLimits = SENT,
+): Decoded<LinkContent> {
+  if (fragment.length > limits.fragment) return problem('too-long');
+  const { path, parameters } = partsOf(fragment);
+  const unpackRun = (packedPath: string): Decoded<Scenario> => packedScenario(packedPath, limits, readers);
   const step = numberOf(parameters, 'step', LIMITS.frames);
-  const seed = numberOf(parameters, 'seed', 0xffff_ffff);
+  const seed = numberOf(parameters, 'seed', MAX_SEED);
   // Another seed would be another run, but the run is the same without its step.
   if (seed === 'bad') return problem('bad-parameter', 'seed');
   const position = step === 'bad' ? { step: undefined, hasBadStep: true } : { step };
   const region = numberOf(parameters, 'region', LIMITS.regions);
   const shown = typeof region === 'number' && region > 0 ? { region } : { ...(region === 'bad' && { leftOut: true }) };
-  const linked = path.startsWith(LESSON_PATH) ? decodeLessonPath(path, limits.inflated) : undefined;
+  const linked = path.startsWith(LESSON_PATH) ? readers.decodeLessonPath(path, limits.inflated) : undefined;
   if (linked?.ok === false) return linked;
-  const scenario = linked ? runOfLesson(linked.value.scenario, parameters.get('run'), limits) : scenarioOf(path, seed, presets, limits);
+  const scenario = linked
+    ? runOfLesson(linked.value.scenario, parameters.get('run'), unpackRun)
+    : scenarioOf(path, seed, presets, unpackRun);
   if (!scenario.ok) return scenario;
   const view = readView(parameters.get('view'), scenario.value);
   const lesson = linked && { lesson: linked.value.lesson };
@@ -127,7 +171,7 @@ export function decodeLink(fragment: string, presets: PresetLookup, limits: Link
     ...readVersus(parameters),
     ...readTitle(parameters.get('title')),
   };
-  return { ok: true, value: { scenario: scenario.value, ...readAids(parameters), ...place, ...lesson } };
+  return { ok: true, value: { scenario: scenario.value, ...readAids(parameters, readers), ...place, ...lesson } };
 }
 
 function writeVersus({ versus, versusStep }: LinkContent): readonly string[] {
@@ -145,8 +189,10 @@ function readVersus(parameters: URLSearchParams): Pick<LinkContent, 'versus' | '
   return versusStep === 'bad' ? { versus, leftOut: true } : { versus, ...(versusStep !== undefined && { versusStep }) };
 }
 
-function runOfLesson(withoutCommands: Scenario, payload: string | null, limits: LinkLimits): Decoded<Scenario> {
-  return payload === null ? { ok: true, value: withoutCommands } : scenarioOf(`v1/${payload}`, undefined, () => undefined, limits);
+type UnpackRun = (path: string) => Decoded<Scenario>;
+
+function runOfLesson(withoutCommands: Scenario, payload: string | null, unpackRun: UnpackRun): Decoded<Scenario> {
+  return payload === null ? { ok: true, value: withoutCommands } : unpackRun(`v1/${payload}`);
 }
 
 function readSubstep(parameters: URLSearchParams): Pick<LinkContent, 'substep' | 'leftOut'> {
@@ -167,10 +213,10 @@ async function aids({ breakpoints = [], bookmarks = [] }: LinkContent): Promise<
 }
 
 /** The run is the same without them, so what cannot be read is left out rather than the whole link refused. */
-function readAids(parameters: URLSearchParams): Omit<LinkContent, 'scenario' | 'step' | 'region'> {
+function readAids(parameters: URLSearchParams, readers: PayloadReaders): Omit<LinkContent, 'scenario' | 'step' | 'region'> {
   const bp = parameters.getAll('bp');
   const breakpoints = bp.slice(0, BREAKPOINTS_KEPT).flatMap((text) => readBreakpoint(text) ?? []);
-  const { bookmarks, found } = readBookmarks(parameters.getAll('mark'), parameters.getAll('beats'));
+  const { bookmarks, found } = readBookmarks(parameters.getAll('mark'), parameters.getAll('beats'), readers.inflate);
   return {
     ...(breakpoints.length > 0 ? { breakpoints } : {}),
     ...(bookmarks.length > 0 ? { bookmarks } : {}),
@@ -186,16 +232,18 @@ function readBreakpoint(text: string): SetBreakpoint | undefined {
   return readSet(rest);
 }
 
-function scenarioOf(path: string, seed: number | undefined, presets: PresetLookup, { inflated }: LinkLimits): Decoded<Scenario> {
-  const version = /^v(\d{1,4})\//.exec(path);
-  if (version === null) {
-    const preset = /^[a-z0-9-]{1,40}$/.test(path) ? presets(path, seed) : undefined;
-    return preset === undefined ? problem('unknown-preset') : { ok: true, value: preset };
-  }
-  if (version[1] !== '1') return problem('unknown-version');
-  const payload = path.slice(version[0].length);
+function scenarioOf(path: string, seed: number | undefined, presets: PresetLookup, unpackRun: UnpackRun): Decoded<Scenario> {
+  if (PACKED_PATH.test(path)) return unpackRun(path);
+  const preset = /^[a-z0-9-]{1,40}$/.test(path) ? presets(path, seed) : undefined;
+  return preset === undefined ? problem('unknown-preset') : { ok: true, value: preset };
+}
+
+function packedScenario(path: string, { inflated }: LinkLimits, readers: PayloadReaders): Decoded<Scenario> {
+  const [prefix = '', version] = PACKED_PATH.exec(path) ?? [];
+  if (version !== '1') return problem('unknown-version');
+  const payload = path.slice(prefix.length);
   if (payload === '') return problem('cut-off');
-  const text = inflate(payload, inflated);
+  const text = readers.inflate(payload, inflated);
   if (!text.ok) return text;
   const raw = readJson(text.value);
   return raw === undefined ? problem('not-readable') : fromCompact(raw.value);

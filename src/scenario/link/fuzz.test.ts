@@ -17,7 +17,8 @@ import { presetLinkLengths } from '../sample/link-length.ts';
 import { randomScenario } from '../sample/random.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
-import { decodeLink, encodeLink } from './codec.ts';
+import { encodeLink } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 import { changedSince, mutated, pick, roots, withAnotherValue } from './hostile.testkit.ts';
 
 const EACH = 2_500;

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
-import { decodeLink, encodeLink } from './codec.ts';
+import { encodeLink } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 import { GOLDEN_LINKS } from './golden-links.testkit.ts';
 
 async function opened(link: string) {

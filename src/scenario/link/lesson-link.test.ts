@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { decodeLink, type LinkContent } from './codec.ts';
+import type { LinkContent } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 import { GOLDEN_LESSON } from './golden-lesson-links.testkit.ts';
 import { encodeLessonLink } from './lesson-link.ts';
 

@@ -7,7 +7,8 @@ import { readTrace, writeTrace } from '../file/trace.ts';
 import { INFLATED_LIMIT } from '../pack/deflate.ts';
 import { runScenario } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
-import { decodeLink, encodeLink, FRAGMENT_LIMIT } from './codec.ts';
+import { encodeLink, FRAGMENT_LIMIT } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 
 const packed = (text: string) => deflateRawSync(text).toString('base64url');
 const v1 = (fields: object) => `#v1/${packed(JSON.stringify({ n: 'x', s: 1, c: {}, a: [], ...fields }))}`;

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '../index.ts';
-import { decodeLink, encodeLink, FRAGMENT_LIMIT, type LinkContent } from './codec.ts';
+import { encodeLink, FRAGMENT_LIMIT, type LinkContent } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 import { encodeLessonLink } from './lesson-link.ts';
 import { fragmentParameters, repairFragment, repairSearch } from './repair.ts';
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { openingScenario } from '#scenario';
-import { decodeLink, encodeLink } from './codec.ts';
+import { encodeLink } from './codec.ts';
+import { decodeLink } from './decode-link.ts';
 import { RUN_TITLE_LENGTH } from './title.ts';
 
 const presets = () => openingScenario();

@@ -3,6 +3,8 @@
  * likes (Node's some 16 MB of a bomb before anybody sees the first byte); this one hands out one piece at a time, and can be stopped.
  */
 import { Z_BUF_ERROR, Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2 } from 'pako';
+import { type Decoded, problem } from '../problem.ts';
+import { INFLATED_LIMIT } from './deflate.ts';
 
 export type Inflated =
   | { readonly ok: true; readonly bytes: Uint8Array<ArrayBuffer> }
@@ -13,6 +15,28 @@ export type Inflated =
 const PIECE = 65_536;
 /** A negative size selects raw deflate. */
 const WINDOW_BITS = -15;
+
+const BASE64URL = /^[A-Za-z0-9_-]+$/;
+const PROBLEMS = { broken: 'not-readable', 'cut-off': 'cut-off', 'too-large': 'too-large' } as const;
+
+/** Unpacks what `deflate` has packed, up to `most` bytes. It never throws. */
+export function inflate(encoded: string, most = INFLATED_LIMIT): Decoded<string> {
+  const packed = fromBase64url(encoded);
+  if (packed === undefined) return problem('not-readable');
+  const inflated = inflateRaw(packed, most);
+  if (!inflated.ok) return problem(PROBLEMS[inflated.reason]);
+  try {
+    return { ok: true, value: new TextDecoder('utf-8', { fatal: true }).decode(inflated.bytes) };
+  } catch {
+    return problem('not-readable');
+  }
+}
+
+function fromBase64url(text: string): Uint8Array | undefined {
+  if (!BASE64URL.test(text) || text.length % 4 === 1) return undefined;
+  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
+}
 
 /** Never throws. `most`: bytes; what unpacks to one more is too large. */
 export function inflateRaw(packed: Uint8Array, most: number): Inflated {

@@ -13,8 +13,9 @@ import { preparePlay } from '../file/run.ts';
 import { loadRunOptions } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import type { StageView } from '../stage-view.ts';
+import type { PresetBeats, PresetWords } from './playable-preset.ts';
 import { PLAYED } from './played-table.ts';
-import { type PresetBeats, PresetSource, type PresetWords } from './preset-source.ts';
+import { PresetSource } from './preset-source.ts';
 import { TEXTS } from './texts.ts';
 
 /** In the order in which they are listed. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { playPresetBeats, presetScenario } from './library.ts';
-import type { PresetBeats } from './preset-source.ts';
+import type { PresetBeats } from './playable-preset.ts';
 
 function beatsOf(id: string, seed?: number): PresetBeats {
   const pieces = playPresetBeats(id, seed ?? presetScenario(id, undefined)?.seed ?? expect.unreachable(id));

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { decodeLink, encodeLink } from '../link/codec.ts';
+import { encodeLink } from '../link/codec.ts';
+import { decodeLink } from '../link/decode-link.ts';
 import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
 import type { Scenario } from '../scenario.ts';

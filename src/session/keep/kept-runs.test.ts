@@ -1,9 +1,20 @@
 /** Runs that are longer than a link may be: kept under a name, and found by it after a reload and by the back button; with an end to what is kept. */
 import { expect, test } from 'vitest';
-import { encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, type LinkContent, openingScenario, presetScenario, type Scenario } from '#scenario';
+import {
+  decodeLink,
+  encodeLink,
+  FRAGMENT_LIMIT,
+  KEPT_LIMITS,
+  type LinkContent,
+  openingScenario,
+  presetScenario,
+  type Scenario,
+} from '#scenario';
 import type { Command } from '#sim';
 import { type Desk, memoryStorage, openDesk, shown } from '../session.testkit.ts';
 import { decodeEnd, decodePlace, encodeEnds, encodePlace, keepRun, type RunStore } from './kept-runs.ts';
+
+const decode = (link, limits) => decodeLink(link, presetScenario, limits);
 
 /** Chance of our own: the same in every run of the test. */
 function letters(count: number, from: number, kinds: number, seed: number): string {
@@ -32,20 +43,20 @@ test('a run that fits a link is one; a longer one is kept under a name, and come
 
   const kept = (await encodePlace(content, runs, '', presetScenario)) ?? '';
   expect(kept).toMatch(/^#kept\/[a-z0-9]+$/);
-  expect(decodePlace(`${kept}?step=40`, runs, presetScenario)).toMatchObject({ ok: true, value: { ...content, step: 40 } });
-  expect(decodePlace(`${kept}?step=much`, runs, presetScenario)).toMatchObject({ ok: true, value: { step: undefined, hasBadStep: true } });
+  expect(decodePlace(`${kept}?step=40`, runs, decode)).toMatchObject({ ok: true, value: { ...content, step: 40 } });
+  expect(decodePlace(`${kept}?step=much`, runs, decode)).toMatchObject({ ok: true, value: { step: undefined, hasBadStep: true } });
 });
 
 test('a run goes on under its name while it grows', async () => {
   const runs = memoryStorage();
   keepRun(runs, 'mine', '#split-vote');
   expect(await encodePlace(place(longRun()), runs, '#kept/mine?step=3', presetScenario)).toBe('#kept/mine');
-  expect(decodePlace('#kept/mine', runs, presetScenario)).toMatchObject({ ok: true, value: { scenario: { acts: { length: 1_401 } } } });
+  expect(decodePlace('#kept/mine', runs, decode)).toMatchObject({ ok: true, value: { scenario: { acts: { length: 1_401 } } } });
 });
 
 test('a name that this tab does not keep is a problem of its own, wherever it is', () => {
   for (const runs of [memoryStorage(), undefined]) {
-    expect(decodePlace('#kept/0f1k', runs, presetScenario)).toEqual({ ok: false, problem: { code: 'not-kept-here', detail: '' } });
+    expect(decodePlace('#kept/0f1k', runs, decode)).toEqual({ ok: false, problem: { code: 'not-kept-here', detail: '' } });
   }
 });
 
@@ -53,13 +64,7 @@ test('the newest four are kept', () => {
   const runs = memoryStorage();
   const names = ['a', 'b', 'c', 'a', 'd', 'e'];
   expect(names.map((name) => keepRun(runs, name, '#split-vote'))).not.toContain(false);
-  expect(['a', 'b', 'c', 'd', 'e'].map((name) => decodePlace(`#kept/${name}`, runs, presetScenario).ok)).toEqual([
-    true,
-    false,
-    true,
-    true,
-    true,
-  ]);
+  expect(['a', 'b', 'c', 'd', 'e'].map((name) => decodePlace(`#kept/${name}`, runs, decode).ok)).toEqual([true, false, true, true, true]);
 });
 
 /** Takes so many characters, like a browser's storage. */
@@ -80,9 +85,9 @@ test('older runs make room; where there is none even so, what was kept of the ru
   const link = '#split-vote'.padEnd(1_000, '?');
   const runs = smallStorage(1_100);
   expect([keepRun(runs, 'old', link), keepRun(runs, 'new', link)]).toEqual([true, true]);
-  expect([decodePlace('#kept/old', runs, presetScenario).ok, decodePlace('#kept/new', runs, presetScenario).ok]).toEqual([false, true]);
+  expect([decodePlace('#kept/old', runs, decode).ok, decodePlace('#kept/new', runs, decode).ok]).toEqual([false, true]);
   expect(keepRun(runs, 'new', link.padEnd(1_100, '?'))).toBe(false);
-  expect(decodePlace('#kept/new', runs, presetScenario).ok).toBe(true);
+  expect(decodePlace('#kept/new', runs, decode).ok).toBe(true);
 });
 
 test('the longest run that the limits allow is kept and read', async () => {
@@ -93,16 +98,13 @@ test('the longest run that the limits allow is kept and read', async () => {
   const disk: Command = { type: 'load-disk', node: 1, files: [{ path: 'wal/0000000000000000-0000000000000000.wal', size: 262_143, data }] };
   const acts = [...requests, disk].map((command, after) => ({ after, command }));
   const link = await encodeLink(place({ ...openingScenario(), name: 'x', acts }), presetScenario);
-  expect(decodeEnd(link, presetScenario)).toMatchObject({ ok: true, value: { scenario: { acts } } });
-  expect(decodeEnd('#'.padEnd(KEPT_LIMITS.fragment + 1, 'x'), presetScenario)).toMatchObject({ ok: false, problem: { code: 'too-long' } });
+  expect(decodeEnd(link, decode)).toMatchObject({ ok: true, value: { scenario: { acts } } });
+  expect(decodeEnd('#'.padEnd(KEPT_LIMITS.fragment + 1, 'x'), decode)).toMatchObject({ ok: false, problem: { code: 'too-long' } });
 });
 
 test('of other futures as many are kept as there is room for, in their order', async () => {
   const ends = await encodeEnds([longRun(), { ...longRun(), name: 'b' }, openingScenario()].map(place), presetScenario);
-  expect(ends.map((end) => decodeEnd(end, presetScenario)).map((end) => end.ok && end.value.scenario.name)).toEqual([
-    'long',
-    'calm-election',
-  ]);
+  expect(ends.map((end) => decodeEnd(end, decode)).map((end) => end.ok && end.value.scenario.name)).toEqual(['long', 'calm-election']);
 });
 
 async function onLongRun(storage: RunStore): Promise<Desk> {
@@ -145,7 +147,7 @@ test('going back from one long run to another leaves both stored under their nam
   address.back();
   await session.settled();
   expect(session.scenario().name).toBe('first');
-  expect(addresses.map((each) => decodePlace(each, storage, presetScenario).value.scenario.name)).toEqual(['first', 'second']);
+  expect(addresses.map((each) => decodePlace(each, storage, decode).value.scenario.name)).toEqual(['first', 'second']);
 });
 
 test('a storage that has no room leaves the address as it was, and says so once', async () => {

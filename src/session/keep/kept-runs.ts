@@ -4,12 +4,14 @@
  *
  *   #kept/0f1k…?step=120
  */
-import { type Decoded, decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, type LinkContent, type PresetLookup } from '#scenario';
+import { type Decoded, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, type LinkContent, type LinkLimits, type PresetLookup } from '#scenario';
 import { attemptNow } from '../attempt.ts';
 import { randomName } from '../workers/databases.ts';
 
 /** A tab's storage: synchronous, a few million characters, gone with the tab. It may refuse anything. */
 export type RunStore = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
+
+export type LinkDecoder = (link: string, limits?: LinkLimits) => Decoded<LinkContent>;
 
 const ADDRESS = /^#kept\/([a-z0-9]{1,32})(\?.*)?$/;
 const RUN = 'flotilla/run/';
@@ -37,16 +39,16 @@ export async function encodePlace(
 }
 
 /** A link, or the name of a kept run: both are checked alike. */
-export function decodePlace(fragment: string, runs: RunStore | undefined, presets: PresetLookup): Decoded<LinkContent> {
+export function decodePlace(fragment: string, runs: RunStore | undefined, decode: LinkDecoder): Decoded<LinkContent> {
   const [kept, , query = ''] = ADDRESS.exec(fragment) ?? [];
-  if (kept === undefined) return decodeLink(fragment, presets);
+  if (kept === undefined) return decode(fragment);
   const { link } = keptRun(fragment, runs) ?? {};
   if (link === undefined) return { ok: false, problem: { code: 'not-kept-here', detail: '' } };
   const position = new URLSearchParams(
     [...new URLSearchParams(query)].filter(([name]) => ['step', 'substep', 'versus-step'].includes(name)),
   ).toString();
   const place = position === '' ? '' : `${link.includes('?') ? '&' : '?'}${position}`;
-  return decodeLink(link + place, presets, KEPT_LIMITS);
+  return decode(link + place, KEPT_LIMITS);
 }
 
 /** The run that the fragment names. Undefined: it names none, or one that is not here. */
@@ -67,8 +69,8 @@ export async function encodeEnds(ends: readonly LinkContent[], presets: PresetLo
   });
 }
 
-export function decodeEnd(link: string, presets: PresetLookup): Decoded<LinkContent> {
-  return decodeLink(link, presets, KEPT_LIMITS);
+export function decodeEnd(link: string, decode: LinkDecoder): Decoded<LinkContent> {
+  return decode(link, KEPT_LIMITS);
 }
 
 /** Older runs make room. False: there is none, and what was kept of the run before stays. */

@@ -1,10 +1,10 @@
 /** Reads and writes links, and looks up presets. The codec and each preset are fetched on first use: the first page needs neither. */
 import type { ProgramLoader } from '#node';
-import { type Decoded, type LinkContent, type PresetLookup, type RunOptions, repairFragment, type Scenario } from '#scenario';
+import type { Decoded, LinkContent, PresetLookup, RunOptions, Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { Part } from '../part.ts';
 import type { Lease } from '../workers/lease.ts';
-import type { RunStore } from './kept-runs.ts';
+import type { LinkDecoder, RunStore } from './kept-runs.ts';
 import type * as Codec from './link-codec.ts';
 import { loadedPreset, loadPreset } from './presets.ts';
 import type { Saved, SaveSlot } from './saved.ts';
@@ -21,11 +21,22 @@ interface LoadedCodec {
   readonly presets: PresetLookup;
 }
 
+interface LoadedDecoder {
+  readonly codec: typeof Codec;
+  readonly decode: LinkDecoder;
+}
+
+/** A name that may be the id of a preset, and the seed with which it is played. Undefined stands for the preset's own seed. */
+interface PresetRun {
+  readonly name: string;
+  readonly seed: number | undefined;
+}
+
 /** Every method but `whenAvailable` rejects with `NotFetched` if code cannot be fetched. */
 export class Links {
   readonly #loadProgram: ProgramLoader;
-  /** One retry loop for each preset id, however many callers wait for it. */
-  readonly #retries = new Map<string, Part<LoadedCodec>>();
+  /** One retry loop for each link, however many callers wait for it. */
+  readonly #retries = new Map<string, Part<LoadedDecoder>>();
 
   constructor(loadProgram: ProgramLoader) {
     this.#loadProgram = loadProgram;
@@ -33,73 +44,85 @@ export class Links {
 
   /** Resolves once the codec, and any code that `fragment` needs, has been fetched. Retries for as long as the network is down. */
   async whenAvailable(fragment: string): Promise<void> {
-    const id = presetIdIn(fragment);
-    const part = this.#retries.get(id) ?? new Part(() => this.#load([id]));
-    this.#retries.set(id, part);
+    const part = this.#retries.get(fragment) ?? new Part(() => this.#loadFor([fragment]));
+    this.#retries.set(fragment, part);
     await part.fetch();
   }
 
   /** Decodes a link, or the name of a run that this tab has stored. */
   async decodeAddress(fragment: string, runs: RunStore | undefined): Promise<Decoded<LinkContent>> {
     const link = (await this.#load([])).codec.storedLink(fragment, runs) ?? fragment;
-    const { codec, presets } = await this.#load([presetIdIn(link)]);
-    const place = codec.decodePlace(fragment, runs, presets);
+    const { codec, decode } = await this.#loadFor([link]);
+    const place = codec.decodePlace(fragment, runs, decode);
     if (!place.ok || place.value.step !== undefined || place.value.versus !== undefined) return place;
     // The bare address of a rule opens its pair.
-    const versus = loadedPreset(presetIdIn(link))?.head().versus;
+    const versus = loadedPreset(codec.needsOfLink(link).preset)?.head().versus;
     return versus === undefined ? place : { ok: true, value: { ...place.value, versus } };
   }
 
   /** Encodes a run for the address bar; see `encodePlace`. */
   async encodeAddress(content: LinkContent, runs: RunStore | undefined, current: string): Promise<string | undefined> {
-    const { codec, presets } = await this.#load([content.scenario.name]);
+    const { codec, presets } = await this.#load([content.scenario]);
     return codec.encodePlace(content, runs, current, presets);
   }
 
   /** Encodes a link that can be shared. */
   async encodeLink(content: LinkContent): Promise<string> {
-    const { codec, presets } = await this.#load([content.scenario.name]);
+    const { codec, presets } = await this.#load([content.scenario]);
     return codec.encodeLink(content, presets);
   }
 
   async encodeBranches(branches: readonly LinkContent[]): Promise<readonly string[]> {
-    const { codec, presets } = await this.#load(branches.map(({ scenario }) => scenario.name));
+    const { codec, presets } = await this.#load(branches.map(({ scenario }) => scenario));
     return codec.encodeEnds(branches, presets);
   }
 
   async decodeBranches(links: readonly string[]): Promise<readonly Decoded<LinkContent>[]> {
-    const { codec, presets } = await this.#load(links.map(presetIdIn));
-    return links.map((link) => codec.decodeEnd(link, presets));
+    const { codec, decode } = await this.#loadFor(links);
+    return links.map((link) => codec.decodeEnd(link, decode));
   }
 
   /** Returns the preset with `seed`, or with its own seed if that is undefined. Returns undefined if there is no such preset. */
   async presetScenario(id: string, seed: number | undefined): Promise<Scenario | undefined> {
-    return (await this.#load([id])).presets(id, seed);
+    return (await this.#load([{ name: id, seed }])).presets(id, seed);
   }
 
   /** Returns the frame of a preset's first scene; undefined for any other scenario. */
   async presetStart(scenario: Scenario): Promise<FrameNumber | undefined> {
-    const { options } = await this.#load([scenario.name]);
+    const { options } = await this.#load([scenario]);
     return loadedPreset(scenario.name)?.start(scenario, options);
   }
 
-  async #load(presetIds: readonly string[]): Promise<LoadedCodec> {
+  /** Starts to download the preset that a scenario is named after, whose scenes the page will ask for. */
+  prefetchPreset(scenario: Scenario): void {
+    // Whoever needs the preset reports a failure.
+    this.#load([scenario]).catch(() => undefined);
+  }
+
+  async #loadFor(links: readonly string[]): Promise<LoadedDecoder> {
+    const { codec } = await this.#load([]);
+    const needs = links.map(codec.needsOfLink);
+    const { presets } = await this.#load(needs.map(({ preset, seed }) => ({ name: preset, seed })));
+    return { codec, decode: await codec.loadDecoder(needs, presets).catch(throwNotFetched) };
+  }
+
+  async #load(runs: readonly PresetRun[]): Promise<LoadedCodec> {
     try {
       const codec = await importCodec();
-      const sources = (await Promise.all(presetIds.map(loadPreset))).filter((source) => source !== undefined);
+      const loaded = await Promise.all(runs.map(({ name, seed }) => loadPreset(name, seed)));
+      const sources = loaded.filter((source) => source !== undefined);
       const needed = await Promise.all(sources.map((source) => codec.loadRunOptions(source.head(), this.#loadProgram)));
       const programs = needed.flatMap(({ program }) => program ?? []);
       const options: RunOptions = { program: new Set(programs).size > 1 ? Object.assign({}, ...programs) : programs[0] };
       return { codec, options, presets: (id, seed) => loadedPreset(id)?.scenario(seed, options) };
     } catch (error) {
-      throw new NotFetched('The link codec or the code of a preset could not be fetched.', { cause: error });
+      return throwNotFetched(error);
     }
   }
 }
 
-/** Returns the part of a fragment that names a preset, if it names one. */
-function presetIdIn(fragment: string): string {
-  return repairFragment(fragment).replace(/^#|\?.*$/gs, '');
+function throwNotFetched(cause: unknown): never {
+  throw new NotFetched('The link codec or the code of a preset could not be fetched.', { cause });
 }
 
 /** Returns a function that sends a save to the other tabs, or undefined if the codec cannot be fetched. */

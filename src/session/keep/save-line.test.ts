@@ -1,11 +1,13 @@
 /** Two tabs show one run: the one that looks on keeps what the other one writes, long runs too. */
 import { expect, test } from 'vitest';
-import { presetScenario } from '#scenario';
+import { decodeLink, presetScenario } from '#scenario';
 import { memoryStorage } from '../session.testkit.ts';
 import type { Lease } from '../workers/lease.ts';
 import { decodePlace, keepRun } from './kept-runs.ts';
 import { saveLine } from './save-line.ts';
 import { type Saved, type SaveSlot, saveSlot } from './saved.ts';
+
+const decode = (link, limits) => decodeLink(link, presetScenario, limits);
 
 const SAVED: Saved = {
   version: 2,
@@ -41,7 +43,7 @@ test('what is told is kept by who looks on at the same run, at its own address, 
   if (writes.slot.runs !== undefined) keepRun(writes.slot.runs, 'long', '#split-vote');
   tell?.({ ...SAVED, cursor: 11 });
   await expect.poll(() => looks.slot.read()).toEqual({ ...SAVED, cursor: 11, addresses: ['#mine'] });
-  expect(decodePlace('#kept/long', looks.slot.runs, presetScenario)).toMatchObject({
+  expect(decodePlace('#kept/long', looks.slot.runs, decode)).toMatchObject({
     ok: true,
     value: { scenario: { name: 'split-vote' } },
   });
@@ -49,17 +51,17 @@ test('what is told is kept by who looks on at the same run, at its own address, 
   if (writes.slot.runs !== undefined) keepRun(writes.slot.runs, 'long', '#leader-crash');
   tell?.({ ...SAVED, cursor: 12 });
   await expect.poll(() => looks.slot.read()?.cursor).toBe(12);
-  expect(decodePlace('#kept/long', looks.slot.runs, presetScenario)).toMatchObject({
+  expect(decodePlace('#kept/long', looks.slot.runs, decode)).toMatchObject({
     ok: true,
     value: { scenario: { name: 'leader-crash' } },
   });
-  expect([other.slot.read(), decodePlace('#kept/long', other.slot.runs, presetScenario).ok]).toEqual([undefined, false]);
+  expect([other.slot.read(), decodePlace('#kept/long', other.slot.runs, decode).ok]).toEqual([undefined, false]);
 
   // A long run goes over once: what has been kept in its place since stays.
   if (looks.slot.runs !== undefined) keepRun(looks.slot.runs, 'long', '#split-vote');
   tell?.({ ...SAVED, cursor: 13 });
   await expect.poll(() => looks.slot.read()?.cursor).toBe(13);
-  expect(decodePlace('#kept/long', looks.slot.runs, presetScenario)).toMatchObject({
+  expect(decodePlace('#kept/long', looks.slot.runs, decode)).toMatchObject({
     ok: true,
     value: { scenario: { name: 'split-vote' } },
   });

@@ -138,8 +138,9 @@ export class Startup {
 
   /** Shows the linked step as soon as it is computed. The steps up to the link's last command follow while the session is busy. */
   async #openFirstLink(link: LinkContent): Promise<void> {
-    const { session, run, opener, publish } = this.#context;
+    const { session, links, run, opener, publish } = this.#context;
     const { scenario } = link;
+    links.prefetchPreset(scenario);
     await run.begin(scenario);
     const step = link.step ?? (await opener.defaultStepOf(scenario));
     let isShown = false;
@@ -172,6 +173,7 @@ export class Startup {
     const link = await links.decodeAddress(saved.link, edges.slot.runs);
     if (!link.ok || saved.head > LIMITS.frames) return false;
     const { scenario } = link.value;
+    links.prefetchPreset(scenario);
     if (session.store.getState().status === 'opening') await run.begin(scenario);
     const built = await run.make(scenario, saved.head, 'keep-partial');
     // The user has asked for another run meanwhile.
