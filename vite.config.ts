@@ -5,6 +5,7 @@ import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { changedClasses } from './scripts/build/changed-classes.mjs';
+import { CHUNK_GROUPS } from './scripts/build/chunk-groups.ts';
 import { compiledAhead } from './scripts/build/compiled-ahead.ts';
 import { playedPresets } from './scripts/build/played-presets.ts';
 import { preloadLinks } from './scripts/build/preload-links.ts';
@@ -86,19 +87,10 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] },
-      // The first page is three files of similar size, and links add one: many small files compress worse, and each request costs time.
-      // The fonts start when the file for links has arrived (public/first-visit.js), and would take bandwidth from one much larger file.
       output: {
         // The first page lists the names of all later files, and hexadecimal hashes compress better.
         hashCharacters: 'hex',
-        codeSplitting: {
-          groups: [
-            { name: 'first-engine', test: /\/node_modules\/|\/src\/(raft|wal|node|sim)\//, tags: ['$initial'], priority: 5 },
-            { name: 'first-view', test: /\/src\/view\//, tags: ['$initial'], priority: 4 },
-            { name: 'first', tags: ['$initial'], priority: 3 },
-            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/stage\/scene-loader)\.tsx?$/, priority: 2 },
-          ],
-        },
+        codeSplitting: { groups: CHUNK_GROUPS },
       },
     },
   },

@@ -1,4 +1,4 @@
-/** A key that is pressed while a scenario opens on a slow computer must not cut it short. */
+/** While a link opens on a slow computer, its picture stands still, its progress is shown, and no key is lost. */
 import { sampleOf } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
@@ -34,3 +34,72 @@ for (const [preset, scenes] of sampleOf(Object.entries({ fifty: 4, 'leader-crash
     await expect(page).toHaveURL(new RegExp(`#${preset}`));
   });
 }
+
+/** Runs in the page. Records each place in which the ring is painted. */
+function recordPlaces() {
+  window.places = new Set();
+  const look = () => {
+    const box = document.querySelector('[data-part="ring"]')?.getBoundingClientRect();
+    if (box !== undefined) window.places.add([box.x, box.y, box.width, box.height].map(Math.round).join(' '));
+    requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+}
+
+const PHONE = { width: 390, height: 664 };
+const LINKS = [
+  '#leader-crash?step=30',
+  '#etcd-put?step=20',
+  '#?lesson=lessons/04-log',
+  '?view=cluster#region-split?step=100',
+  '?embed=1#leader-crash?step=30',
+  '#figure-7',
+];
+
+for (const link of sampleOf(LINKS, 2)) {
+  test(`the ring keeps its place from its first paint: ${link}`, async ({ browser, baseURL }) => {
+    const page = await browser.newPage({ baseURL, viewport: PHONE, serviceWorkers: 'block' });
+    await page.addInitScript(recordPlaces);
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+    const placesWhenSettled = async () => {
+      await page.locator('[data-settled="true"] [data-node]').first().waitFor();
+      return page.evaluate(() => [...window.places]);
+    };
+    await page.goto(`./${link}`);
+    const places = await placesWhenSettled();
+    expect(places).toHaveLength(1);
+    if (link === LINKS[0]) {
+      await page.reload();
+      expect(await placesWhenSettled()).toEqual(places);
+    }
+    await page.close();
+  });
+}
+
+test('a long replay shows its progress in place of a picture, and can be stopped', async ({ page }) => {
+  await page.goto('./#fifty?step=190000');
+  await expect(page.getByRole('status').filter({ hasText: /^Opening “fifty”: step [\d,]+ of 190,000/ })).toBeInViewport();
+  await expect(page.locator('[data-part="ring"]')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Stop here' }).click();
+  await page.locator('[data-settled="true"] [data-part="ring"]').waitFor();
+  expect(await new ClusterPage(page).frame()).toBeLessThan(190_000);
+});
+
+/** Runs in the page. Presses a key as soon as the ring is there. */
+function pressWithFirstRing(key) {
+  const observer = new MutationObserver(() => {
+    if (document.querySelector('[data-node]') === null) return;
+    observer.disconnect();
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  });
+  observer.observe(document, { childList: true, subtree: true });
+}
+
+test('a key that is pressed while only the ring is there is not lost', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
+  await page.addInitScript(pressWithFirstRing, '.');
+  await page.goto('./#leader-crash?step=30');
+  await page.locator('[data-settled="true"][data-frame="31"]').waitFor();
+  await page.close();
+});

@@ -25,15 +25,19 @@ try {
 
 // A link needs these files, which the first script would otherwise request only after it has run.
 if (location.hash !== '' && document.currentScript?.dataset.links) {
-  const { links, presets, fonts } = document.currentScript.dataset;
+  const { links, packed, reader, presets, views, fonts } = document.currentScript.dataset;
   const preload = (file, kind) =>
     document.head.appendChild(Object.assign(document.createElement('link'), { ...kind, crossOrigin: '', href: `./assets/${file}` }));
+  const preloadScript = (file) => preload(file, { rel: 'modulepreload' });
   const preset = presets.split(' ').filter((file) => `#${file.replace(/-\w+\.js$/, '')}` === location.hash.split('?')[0]);
-  const scripts = [...links.split(' '), ...preset];
-  const [first] = scripts.map((file) => preload(file, { rel: 'modulepreload' }));
-  // Fonts would take bandwidth from the scripts, and can arrive while those run.
+  // These patterns follow `needsOfLink`. A link that they miss still opens, one round trip later.
+  const isPacked = /^#(v\d+|kept)\/|[?&;]beats=/.test(location.hash);
+  const needsReader = /^#lesson\/|[?&;](seed|lesson)=/.test(location.hash);
+  const codec = needsReader ? reader : isPacked ? packed : links;
+  for (const file of [...codec.split(' '), ...preset]) preloadScript(file);
+  // Fonts would take bandwidth from the scripts, and can arrive while those run. The views are the largest script.
   document.documentElement.dataset.preloadsFonts = '';
-  first.addEventListener('load', () => {
+  preloadScript(views).addEventListener('load', () => {
     for (const file of fonts.split(' ')) preload(file, { rel: 'preload', as: 'font' });
   });
 }

@@ -1,8 +1,9 @@
 /**
- * Vite plugin: the first file says that all of its functions are called at once, as most are. So the browser compiles it beside the page while it
- * comes, and not on the page's own thread when it runs (https://v8.dev/blog/explicit-compile-hints); on a slow computer that takes half as long.
+ * Vite plugin: the first files say that all of their functions are called at once. The browser then compiles them on other threads while
+ * they load, and not on the page's thread when they run (https://v8.dev/blog/explicit-compile-hints).
  */
 import type { Plugin } from 'vite';
+import { ENGINE, VIEWS } from './chunk-groups.ts';
 
 /** Counts only as the very first line. */
 const HINT = '//# allFunctionsCalledOnLoad\n';
@@ -15,7 +16,7 @@ export function compiledAhead(): Plugin {
       order: 'post',
       handler(_options, files) {
         for (const file of Object.values(files)) {
-          if (file.type !== 'chunk' || !file.isEntry) continue;
+          if (file.type !== 'chunk' || !(file.isEntry || [ENGINE, VIEWS].includes(file.name))) continue;
           file.code = HINT + file.code;
           const map = files[`${file.fileName}.map`];
           if (map?.type === 'asset') map.source = String(map.source).replace('"mappings":"', '"mappings":";');

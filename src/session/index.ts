@@ -55,7 +55,7 @@ export { writeTar } from './disk/tar.ts';
 export type { SessionEdges } from './edges.ts';
 export { openEmbeddedSession } from './embed.ts';
 export type { Branch } from './history/branches.ts';
-export { holdBackgroundWork, whenIdle } from './idle.ts';
+export { delay, holdBackgroundWork, whenIdle } from './idle.ts';
 export { loadedPreset, loadPreset, providePresets } from './keep/presets.ts';
 export { confirmStart, lookForUpdate, startOfflineCopy, storeOfflineCopyNow } from './offline/start.ts';
 export { type OfflineStatus, offlineStore, type UpdateSearch } from './offline/state.ts';

@@ -14,6 +14,8 @@ import { SessionContext, useSession, useText } from '../session-context.tsx';
 import { coveringSession } from '../state/cover.ts';
 import { useMoreDetail } from '../state/layout.ts';
 import { useIsOwnRun } from '../state/open-lesson.ts';
+import { pendingStage, useIsStagePending } from '../state/pending-stage.ts';
+import { AfterRing, RingFirst } from '../state/ring-first.tsx';
 import styles from './app.module.css';
 import { Workspace } from './layout/workspace.tsx';
 import { Overlays } from './overlays.tsx';
@@ -28,11 +30,16 @@ import { Transport } from '../playback/timeline/transport.tsx';
 import { TopBar } from './header/top-bar.tsx';
 
 export function App({ session }: { readonly session: Session }): ReactNode {
-  const shown = coveringSession(useRoute()) ?? session;
+  const route = useRoute();
+  const shown = coveringSession(route) ?? session;
   useEffect(() => () => shown.pause(), [shown]);
+  // Other screens, and a run that is still opening, have no ring to show yet.
+  const defersRest = route.screen === LAB.screen && shown === session && !pendingStage.get(session).awaitsRun;
   return (
     <Shell session={shown}>
-      <OpenScreen key={keyOf(shown)} />
+      <RingFirst defersRest={defersRest}>
+        <OpenScreen key={keyOf(shown)} />
+      </RingFirst>
       <SessionContext value={session}>
         <PageScreen />
       </SessionContext>
@@ -55,8 +62,7 @@ function OpenScreen(): ReactNode {
   const screen = screenNamed(useRoute().screen);
   useEffect(loadRestSoon, []);
   useEffect(() => reloadWhenStuck(session), [session]);
-  useFirstPicture(session);
-  useAutoplay(session);
+  useFirstPicture();
   useRuleLinks();
   useDocumentTitle(screen);
   return screen.showsRun && <StageScreen screen={screen} />;
@@ -79,6 +85,9 @@ function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode 
         </>
       )}
       <ShortcutListener />
+      <AfterRing>
+        <Autoplay />
+      </AfterRing>
     </Workspace>
   );
 }
@@ -128,8 +137,8 @@ function useDocumentTitle(screen: FeatureScreen): void {
 }
 
 /** Removes the static picture of the first visit (first-picture.css) once the run is drawn. */
-function useFirstPicture(session: Session): void {
-  const isOpening = useStore(session.store, ({ status }) => status === 'opening');
+function useFirstPicture(): void {
+  const isOpening = useIsStagePending();
   useEffect(() => {
     const remove = () => document.getElementById('first-picture')?.remove();
     if (!isOpening) remove();
@@ -140,7 +149,8 @@ function useFirstPicture(session: Session): void {
 let hasAutoplayed = false;
 
 /** Plays the opening election on a first visit in the Simple layout, unless the user prefers reduced motion. */
-function useAutoplay(session: Session): void {
+function Autoplay(): null {
+  const session = useSession();
   const isSimple = !useMoreDetail();
   const isFirst = useStore(session.store, (state) => state.isFirst && state.status === 'ready');
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the first picture starts to play.
@@ -149,4 +159,5 @@ function useAutoplay(session: Session): void {
     hasAutoplayed = true;
     if (isSimple && currentRoute().screen === LAB.screen && !matchMedia('(prefers-reduced-motion: reduce)').matches) session.play();
   }, [session, isFirst]);
+  return null;
 }

@@ -9,7 +9,7 @@ import { useView } from '../current-view.ts';
 import { ComparedButtons, ComparedTimeline } from '../playback/timeline/compared-timeline.tsx';
 import { SessionContext, useSession, useText } from '../session-context.tsx';
 import { useFollowScenes } from '../stage/follow-scenes.ts';
-import { SceneLoader } from '../stage/stage.tsx';
+import { SceneLoader } from '../stage/scene-loader.tsx';
 import { StageNotices } from '../stage/stage-notices.tsx';
 import { type OpenComparison, shownSide } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';

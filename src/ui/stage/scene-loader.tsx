@@ -1,41 +1,31 @@
-/** Publishes the scenes of the open scenario: its bookmarks, or the scenes of its preset, which is played in the background. */
+/** Keeps the published scenes up to date while the stage is shown. */
 
 import { useLayoutEffect } from 'react';
-import { isMoving, loadedPreset } from '#session';
+import { isMoving } from '#session';
 import type { Point } from '#sim';
-import { authoredUntil } from '#view/time';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { isFirstVisit } from '../state/first-visit.ts';
 import { followOwnScenes } from '../state/own-scenes.ts';
-import { lastPresetFrame, roadNow, scenesNow, usePresetBeats } from '../state/preset-beats.ts';
-import { notedScenes, setScenes } from '../state/scene.ts';
+import { usePresetBeats } from '../state/preset-beats.ts';
+import { publishScenes, stageScenesOf } from '../state/publish-scenes.ts';
+import { notedScenes } from '../state/scene.ts';
 import { useHasAuthor, useShowScene, useStageScene } from '../state/stage-scene.ts';
 
 export function SceneLoader() {
   const session = useSession();
-  const { name, cluster } = useSessionState(() => session.scenario());
+  // `stageScenesOf` reads all of these.
+  const { name } = useSessionState(() => session.scenario());
   const bookmarks = useSessionState((state) => state.bookmarks);
+  useSessionState(({ slidePlace }) => slidePlace !== null);
+  useSessionState(({ versus }) => versus !== null);
+  useHasAuthor();
   usePresetBeats();
-  const road = roadNow(session);
-  const isSlide = useSessionState(({ slidePlace }) => slidePlace !== null);
-  const { beats, tells } = isSlide ? road : scenesNow(session);
-  // The step buttons also stop at a bookmark that is not a scene.
-  const otherStops = road.beats.filter(({ frame }) => beats.every((beat) => beat.frame !== frame));
-  const stops = [...beats, ...otherStops].sort((a, b) => a.frame - b.frame);
-  const common = lastPresetFrame(session);
-  const hasAuthor = useHasAuthor();
-  const isCompared = useSessionState(({ versus }) => versus !== null);
-  const isRecorded = cluster.logs !== undefined || cluster.code !== undefined;
-  const tellsCommands = common !== undefined && !hasAuthor && !isCompared && !isRecorded && !(isSlide && bookmarks.length > 0);
-  const ownAfter = tellsCommands ? authoredUntil(bookmarks, common) : undefined;
-  const isChangedPreset = !hasAuthor && (common ?? Number.MAX_SAFE_INTEGER) < Number.MAX_SAFE_INTEGER;
+  const current = stageScenesOf(session);
+  const { scenes: beats, tells, ownAfter } = current;
   useLayoutEffect(() => followOwnScenes(session), [session]);
-  const key = JSON.stringify([name, beats, otherStops, tells, ownAfter, isChangedPreset]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
-  useLayoutEffect(() => {
-    setScenes(session, { scenes: beats, tells, ownAfter, isChangedPreset, openingView: loadedPreset(name)?.head().view });
-    session.setPlay({ from: beats[0]?.frame ?? 0, scenes: stops });
-  }, [session, key]);
+  const key = JSON.stringify([name, current]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the scenes.
+  useLayoutEffect(() => publishScenes(session, current), [session, key]);
   // A lesson tells and marks its own scenes.
   const isLesson = useStageScene((scene) => scene.isLesson);
   // The notes describe only one run of a comparison.

@@ -5,7 +5,6 @@
 
 import type { ReactNode } from 'react';
 import { isFigureView } from '#scenario';
-import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import { useSetup } from '../session-context.tsx';
 import { useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
@@ -17,15 +16,13 @@ import { usePaper } from './print.ts';
 import { InsideGestures } from './ring/focus/ways-in.ts';
 import { SelectionAnnouncer } from './ring/selection-announcer.tsx';
 import { RulesBanner } from './rules-banner.tsx';
+import { SceneLoader } from './scene-loader.tsx';
 import styles from './stage.module.css';
 // A style sheet of its own would cost every link another round trip.
 import './ring/hidden-concepts.css';
 import './ring/pointing.css';
 import { StageNotices } from './stage-notices.tsx';
 import { Views, type ViewsProps } from './views.tsx';
-
-// Playing a preset's scenes needs the presets and the parser of scenario files.
-export const SceneLoader = lazy(async () => (await import('./scene-loader.tsx')).SceneLoader, 'nowhere');
 
 export function Stage(parts: ViewsProps): ReactNode {
   const { name } = useView();

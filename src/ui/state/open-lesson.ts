@@ -14,6 +14,7 @@ import type { LessonHost } from '../course/lesson/lesson-host.ts';
 import { RESUME_PRESENTATION } from './covered-stop.ts';
 import { useIsFreePlay } from './free-play.ts';
 import { type StageScene, stageScene } from './stage-scene.ts';
+import { TAKE_OVER_RUN } from './take-over-run.ts';
 
 export interface OpenLesson extends CourseId {
   /** The feature that opened the lesson and follows the learner's progress. */
@@ -36,9 +37,6 @@ interface State {
 }
 
 const SCREEN = 'lesson';
-
-/** As the `data` of the laboratory's route, this keeps the run that is on the stage. Otherwise the user's own run returns. */
-export const TAKE_OVER_RUN: unique symbol = Symbol('take over the run');
 
 const store = create<State>(() => ({ open: null, left: null, isOtherRun: false }));
 

@@ -29,6 +29,12 @@ export function replayStart(session: Session): FrameNumber | undefined {
   return first && first.start - 1;
 }
 
+/** True if the run has a command after `step` that gets a scene. This is known before the steps up to that command are computed. */
+export function hasCommandsAfter(session: Session, step: FrameNumber): boolean {
+  const { ownAfter } = scenesOf(session);
+  return ownAfter !== undefined && session.scenario().acts.some(({ after }) => after >= Math.max(step, ownAfter));
+}
+
 export function useOwnSceneCount(): number {
   const session = useSession();
   // The count also changes when the scenario's scenes arrive.

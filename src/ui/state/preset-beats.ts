@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { type Bookmark, bookmarksOf, loadRunOptions, type Scenario } from '#scenario';
-import { lastCommonFrame, loadPreset, type Session, whenIdle } from '#session';
+import { lastCommonFrame, loadedPreset, loadPreset, type Session, whenIdle } from '#session';
 import type { FrameNumber } from '#sim';
 import { laboratoryScenes, type Road, roadOf } from '#view/time';
 import { features } from '../installed-features.ts';
@@ -54,11 +54,18 @@ export function loadPresetBeats(session: Session): Promise<void> {
   return loading.get(session).done;
 }
 
-async function learn(session: Session, name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
-  await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
-  // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
+/** False if the build has computed the scenes, or if there is no such preset. */
+async function needsPlaying(name: string, seed: number): Promise<boolean> {
   const preset = await loadPreset(name).catch(() => undefined);
-  const options = preset && (await loadRunOptions(preset.head(), features().loadProgram).catch(() => undefined));
+  return preset !== undefined && !preset.isBuiltWith(seed);
+}
+
+async function learn(session: Session, name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
+  const isPlayed = await needsPlaying(name, seed);
+  if (isPlayed) await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
+  // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
+  const preset = isPlayed ? await loadPreset(name, seed).catch(() => undefined) : loadedPreset(name);
+  const options = preset && isPlayed ? await loadRunOptions(preset.head(), features().loadProgram).catch(() => undefined) : {};
   if (stop.aborted) return;
   const played = preset && options && (await inPieces(preset.playBeats(seed, language, options), () => {}, stop));
   if (stop.aborted) return;

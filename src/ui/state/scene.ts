@@ -7,7 +7,7 @@ import { lettersOf } from '#view/drawing';
 import { sessionState } from './run-state.ts';
 import { stageScene, useStageScene } from './stage-scene.ts';
 
-interface Scenes {
+export interface Scenes {
   readonly scenes: readonly Bookmark[];
   /** The last frame that the scenes describe. After it the user's commands have changed the run. */
   readonly tells: FrameNumber;

@@ -163,8 +163,12 @@ export function hasChosenMarks(focus: StageFocus | undefined): boolean {
 }
 
 /** A lesson, a challenge or a draft decides what the run's scenes are. */
+export function hasAuthor({ isLesson, isGuided, logsEditor }: StageScene): boolean {
+  return isLesson || isGuided || logsEditor === 'draft';
+}
+
 export function useHasAuthor(): boolean {
-  return useStageScene(({ isLesson, isGuided, logsEditor }) => isLesson || isGuided || logsEditor === 'draft');
+  return useStageScene(hasAuthor);
 }
 
 export function useHidesLogs(): boolean {

@@ -12,6 +12,7 @@ import { useMoreDetail } from '../../state/layout.ts';
 import { followLessonRoute, useIsOwnRun } from '../../state/open-lesson.ts';
 import { Workspace } from '../layout/workspace.tsx';
 import { Overlays } from '../overlays.tsx';
+import { prepareStage } from '../prepare-stage.ts';
 import { ScreenBody } from '../screens/screen-body.tsx';
 import { LAB_SCREEN, LESSON_SCREEN, SCREENS, screenNamed } from '../screens/screen-list.ts';
 import styles from './embedded-page.module.css';
@@ -26,6 +27,7 @@ export function startEmbeddedSession(hasPanels: boolean): Session {
   const routes = SCREENS.map((screen): ScreenRoute => (isEmbeddable(screen, hasPanels) ? screen : { name: screen.name, showsRun: true }));
   const session = openEmbeddedSession(features().loadProgram, startRouter(routes));
   followLessonRoute(session);
+  void prepareStage(session);
   return session;
 }
 

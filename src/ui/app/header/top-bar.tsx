@@ -1,4 +1,5 @@
 /** The header of every screen: where the user is, the other areas, and the page's own tools. */
+
 import type { ReactNode } from 'react';
 import { LAB, navigate, useRoute } from '#page/route.ts';
 import { UncoverButton } from '../../compare/uncover-button.tsx';
@@ -11,6 +12,7 @@ import { useSessionState, useText } from '../../session-context.tsx';
 import { useHasRoomForName, useIsNarrow } from '../../state/layout.ts';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { present } from '../../state/presenting.ts';
+import { AfterRing } from '../../state/ring-first.tsx';
 import { LAB_SCREEN, LEARN_SCREEN, LESSON_SCREEN, manualPageOf, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
 import { Areas } from './areas.tsx';
 import { SafetyMenu } from './safety-menu.tsx';
@@ -22,8 +24,16 @@ import styles from './top-bar.module.css';
 
 const BackToChapter = lazy(async () => (await import('../../course/learn/back-to-chapter.tsx')).BackToChapter);
 
-/** The name and the areas stand at the start, and the buttons at the end. Only what is between them changes its width. */
 export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  return (
+    <AfterRing placeholder={<header className={styles.bar} />}>
+      <Bar screen={screen} />
+    </AfterRing>
+  );
+}
+
+/** The name and the areas stand at the start, and the buttons at the end. Only what is between them changes its width. */
+function Bar({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { language, screen: words } = useText();
   const isStudent = useIsStudentScreen();
   // On a phone, a run needs the row for its own controls, so the areas move into a menu.

@@ -14,7 +14,8 @@ import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { HasViewList } from '../../stage/views/view-switch.tsx';
 import { useIsNarrow, useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
-import { useOwnSceneCount } from '../../state/own-scenes.ts';
+import { hasCommandsAfter } from '../../state/own-scenes.ts';
+import { useScenes } from '../../state/scene.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import styles from './caption.module.css';
 
@@ -78,7 +79,9 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
 
 /** True if the run had scenes of commands when it opened. A later command does not change that, so that the picture stays in place. */
 function useIsReceived(): boolean {
-  const hasScenes = useOwnSceneCount() > 0;
+  const session = useSession();
+  useScenes();
+  const hasScenes = useSessionState(() => hasCommandsAfter(session, 0));
   const runId = useSessionState((state) => state.runId);
   const isChanged = useSessionState((state) => state.isChanged);
   const receivedRun = useRef<number>(undefined);

@@ -5,6 +5,7 @@ import { currentRoute, LAB, navigate, useRoute } from '#page/route.ts';
 import { ComparedStage, ComparisonLoader, InspectedRun } from '../../compare/comparison-parts.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
+import { OpeningBar } from '../../controls/notices/opening-bar.tsx';
 import { useStateAttributes } from '../../controls/screens/page-marks.ts';
 import { useView } from '../../current-view.ts';
 import { type FeatureId, features } from '../../installed-features.ts';
@@ -22,6 +23,7 @@ import { useComparison, useIsStoryLoading } from '../../state/comparison.ts';
 import { useIsFreePlay } from '../../state/free-play.ts';
 import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../../state/layout.ts';
 import { allowsFreePlay, useIsOwnRun, useLesson } from '../../state/open-lesson.ts';
+import { useIsStagePending } from '../../state/pending-stage.ts';
 import { useHidesLogs, useSceneAttributes, useStageScene } from '../../state/stage-scene.ts';
 import { changeSidePanel, isLongTool, openTab, sidePanel, useSidePanel } from '../../tabs.ts';
 import { Caption } from './caption.tsx';
@@ -47,17 +49,15 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   const session = useSession();
   useFollowTabs(session);
   useFeatureOfRun(mode === 'panels');
-  const root = useStateAttributes(session);
+  const isPending = useIsStagePending();
+  const root = useStateAttributes(session, !isPending);
   useViewParameter();
   useOutlinedPanel();
   const { open: lesson } = useLesson();
   const isDeciding = useStageScene((scene) => scene.isDeciding);
   const layout = useLayoutName();
   const isNarrow = useIsNarrow();
-  useEffect(() => {
-    // A lesson sets its own pace.
-    if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
-  }, [session, layout, lesson]);
+  usePaceOfLayout();
   const comparison = useComparison();
   useFollowSelection(comparison?.comparison.sessions[1]);
   const isStoryLoading = useIsStoryLoading();
@@ -117,7 +117,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
                   timeline={embed !== undefined && (lesson === null || isFreePlay) ? 'buttons' : undefined}
                 />
               )}
-              {hasStage && comparison === undefined && (
+              {hasStage && !isPending && comparison === undefined && (
                 <Stage
                   panel={!parts.hasSheet && !parts.hasSideColumn && side}
                   diagram={parts.hasDiagram && <Diagram />}
@@ -136,8 +136,19 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       )}
       {children}
       <ComparisonLoader />
+      <OpeningBar />
     </main>
   );
+}
+
+/** The Simple layout plays at Auto speed. A lesson sets its own pace. */
+function usePaceOfLayout(): void {
+  const session = useSession();
+  const { open: lesson } = useLesson();
+  const layout = useLayoutName();
+  useEffect(() => {
+    if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
+  }, [session, layout, lesson]);
 }
 
 function Diagram(): ReactNode {

@@ -3,7 +3,7 @@ import { currentRoute, currentVisit, LAB, onRouteChange } from '#page/route.ts';
 import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
 import type { OpenScreen, Screens } from '#session';
 import type { FeatureScreen } from '../../feature.ts';
-import { TAKE_OVER_RUN } from '../../state/open-lesson.ts';
+import { TAKE_OVER_RUN } from '../../state/take-over-run.ts';
 import { screenNamed } from './screen-list.ts';
 
 const KEY = 'flotilla/laboratory';

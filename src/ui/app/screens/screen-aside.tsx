@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { focusContent } from '../../controls/offer-focus.ts';
 import { useAnnounceAside } from '../../state/aside.ts';
+import { useScreenIsReady } from '../../state/pending-stage.ts';
 import styles from './screen-aside.module.css';
 
 interface ScreenAsideProps {
@@ -19,6 +20,7 @@ function focusPanel(panel: HTMLElement | null): void {
 
 export function ScreenAside({ label, isNarrow = false, className = '', children }: ScreenAsideProps): ReactNode {
   useAnnounceAside(!isNarrow);
+  useScreenIsReady(true);
   return (
     <aside ref={focusPanel} className={`${styles.panel} ${className}`} aria-label={label} data-narrow={isNarrow} data-paper="no">
       {children}

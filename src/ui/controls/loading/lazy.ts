@@ -16,7 +16,11 @@ export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   saidAt: SaidAt | (() => SaidAt) = 'place',
 ): ComponentType<Props> {
-  const part = partOf(load);
+  return lazyFrom(partOf(load), saidAt);
+}
+
+/** Like `lazy`, for a caller that also fetches the part itself. */
+export function lazyFrom<Props extends object>(part: Part<ComponentType<Props>>, saidAt: SaidAt | (() => SaidAt)): ComponentType<Props> {
   return function Later(props) {
     const state = useSyncExternalStore(part.subscribe, part.state);
     useEffect(() => {

@@ -1,6 +1,6 @@
 /** Something to tell people, as plain text, with a way on. */
-import { type ReactNode, useEffect } from 'react';
-import { holdBackgroundWork, type Notice, type Opening } from '#session';
+import type { ReactNode } from 'react';
+import type { Notice } from '#session';
 import { noticeText } from '#view/text';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { Button } from '../button.tsx';
@@ -14,10 +14,7 @@ const LATER_LINK_CODES = ['link.unknown-version', 'link.unknown-preset', 'link.w
 
 export function NoticeBar() {
   const notice = useSessionState((state) => state.notice);
-  const opening = useSessionState((state) => state.opening);
-  if (opening !== null) return <OpeningBar {...opening} />;
-  if (notice === null) return null;
-  return <Told {...notice} />;
+  return notice !== null && <Told {...notice} />;
 }
 
 function Told({ code, detail }: Notice) {
@@ -51,23 +48,6 @@ export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
       <Button kind="icon" label={screen.dismiss} onClick={onDismiss}>
         <Icon name="close" size={16} />
       </Button>
-    </div>
-  );
-}
-
-/** What takes long can be left: the steps made so far are a run. */
-function OpeningBar({ name, made, of }: Opening) {
-  // Prefetching would take turns with the run's computation.
-  useEffect(holdBackgroundWork, []);
-  const session = useSession();
-  const { screen } = useText();
-  return (
-    <div className={styles.bar} data-code="opening">
-      <div className={styles.words}>
-        <p role="status">{screen.openingSoFar(name, made, of)}</p>
-        <progress value={made} max={of} aria-label={screen.busy} />
-      </div>
-      <Button onClick={() => session.stopOpening()}>{screen.stopHere}</Button>
     </div>
   );
 }

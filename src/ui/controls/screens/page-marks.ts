@@ -4,8 +4,10 @@ import { type RefObject, useEffect, useRef } from 'react';
 import type { Session } from '#session';
 import { arrival, isArriving } from '../../state/arrival.ts';
 import { secondSessionOf } from '../../state/comparison.ts';
+import { loadPresetBeats } from '../../state/preset-beats.ts';
 
-export function useStateAttributes(session: Session): RefObject<HTMLElement | null> {
+/** `isDrawn` is false while a part of the screen is held back. */
+export function useStateAttributes(session: Session, isDrawn = true): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = root.current;
@@ -17,8 +19,8 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
       const now = ++turn;
       const marks = { frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16), settled: 'false' };
       for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
-      if (playing || status !== 'ready' || isArriving(session)) return;
-      void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
+      if (!isDrawn || playing || status !== 'ready' || isArriving(session)) return;
+      void Promise.all([session.settled(), loadPresetBeats(session).catch(() => undefined)]).then(() => {
         if (now !== turn) return;
         const second = secondSessionOf(session);
         stopSecond?.();
@@ -35,7 +37,7 @@ export function useStateAttributes(session: Session): RefObject<HTMLElement | nu
       // A screen under a rule stays in the document.
       for (const name of ['frame', 'head', 'hash', 'second', 'canUndo', 'settled']) delete element.dataset[name];
     };
-  }, [session]);
+  }, [session, isDrawn]);
   return root;
 }
 
@@ -44,13 +46,4 @@ function secondStepOf(session: Session): string {
   const second = secondSessionOf(session);
   const frame = second?.frame(second.store.getState().cursor);
   return frame === undefined ? '' : `${frame.number} ${frame.hash.toString(16)}`;
-}
-
-/** The module that plays the scenes. It is kept, because it is needed several times a step and each `import()` searches the document. */
-let sceneCode: typeof import('../../state/preset-beats.ts') | undefined;
-
-/** Also resolves when the code that plays the scenes cannot be fetched. */
-async function scenesAreKnown(session: Session): Promise<void> {
-  sceneCode ??= await import('../../state/preset-beats.ts').catch(() => undefined);
-  await sceneCode?.loadPresetBeats(session).catch(() => undefined);
 }

@@ -6,6 +6,7 @@ import { UpdateOffer } from '../../controls/notices/update-offer.tsx';
 import { useText } from '../../session-context.tsx';
 import { namesLogsView } from '../../stage/board/proportion.ts';
 import { leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
+import { useScreenIsReady } from '../../state/pending-stage.ts';
 import { useShowScene } from '../../state/stage-scene.ts';
 import { Challenge } from './challenge.tsx';
 import { EditCopy } from './edit-copy.tsx';
@@ -17,6 +18,7 @@ import { Steps } from './steps.tsx';
 export function Lesson({ open }: { readonly open: OpenLesson }) {
   const { run, failure } = useLectureRun(open, false);
   useShowScene({ hasLargeLogs: namesLogsView(run?.steps ?? []) });
+  useScreenIsReady(failure !== undefined);
   if (failure !== undefined) return <Failure open={open} cause={failure} />;
   if (run === undefined) return null;
   return run.start === undefined ? <Steps run={run} /> : <Challenge run={run} />;

@@ -16,6 +16,7 @@ import { isSameRun, type Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../../session-context.tsx';
 import { hasLinkedRun, type OpenLesson, setOtherRun } from '../../state/open-lesson.ts';
+import { useScreenIsReady } from '../../state/pending-stage.ts';
 import { type OpenRun, openLessonRun } from './course-run.ts';
 import { isGradedChallenge } from './own-progress.ts';
 import { isBegun, reach } from './progress.ts';
@@ -45,6 +46,7 @@ export function useAttempt(run: OpenRun): Attempt {
   const session = useSession();
   const { of, file, frames, start = 0 } = run;
   const [isOpen, setOpen] = useState(false);
+  useScreenIsReady(isOpen);
   useEffect(() => {
     let isWanted = true;
     void session.idle().then(() => (isWanted ? begin(session, run).then(() => setOpen(true)) : undefined));

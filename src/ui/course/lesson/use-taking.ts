@@ -8,6 +8,7 @@ import { useSession, useSessionState } from '../../session-context.tsx';
 import { coveredStop, keepStopWhenCovered } from '../../state/covered-stop.ts';
 import { freePlayStart, useIsFreePlay, useSlide } from '../../state/free-play.ts';
 import { allowsFreePlay, leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
+import { useScreenIsReady } from '../../state/pending-stage.ts';
 import { continuesFreePlay } from './continued-free-play.ts';
 import { chapterRunSource } from './course-content.ts';
 import { type OpenRun, openLessonRun, playTo, useLessonPace } from './course-run.ts';
@@ -41,6 +42,7 @@ export function useTaking(run: OpenRun): Taking {
   const playing = useSessionState((state) => state.playing);
 
   useLessonPace();
+  useScreenIsReady(isOpen);
   useKeptEnd(run, place.step >= steps.length);
   useEffect(() => {
     let isWanted = true;

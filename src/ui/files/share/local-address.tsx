@@ -20,10 +20,7 @@ export function LocalAddress(): ReactNode {
         <input type="url" value={typed} aria-invalid={isInvalid} onChange={({ target }) => studentAddress.set(target.value || undefined)} />
       </label>
       <p>
-        {isInvalid ? words.invalid : words.hint}{' '}
-        <ManualLink page="guide-publish">
-          {words.publish}
-        </ManualLink>
+        {isInvalid ? words.invalid : words.hint} <ManualLink page="guide-publish">{words.publish}</ManualLink>
       </p>
     </details>
   );

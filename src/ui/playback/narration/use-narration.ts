@@ -8,6 +8,7 @@ import type { OutcomeText, StepSentences } from '#view/step';
 import { sentenceOf } from '#view/text';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { isFirstVisit, isUntouchedOpening } from '../../state/first-visit.ts';
+import { useIsStagePending } from '../../state/pending-stage.ts';
 import { standingOutcomeStep } from '../../state/playback-headline.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { narratedRun, useStep } from '../../state/step.ts';
@@ -61,7 +62,8 @@ export function useIntroduction(): Introduction | undefined {
 function useSentences(): ShownNarration {
   const session = useSession();
   const text = useText();
-  const isOpening = useSessionState(({ status }) => status === 'opening');
+  const isStagePending = useIsStagePending();
+  const isOpening = useSessionState(({ status }) => status === 'opening') || isStagePending;
   const held = useSessionState((state) => (isMoving(state) && state.byMeaning ? state.telling : undefined));
   const playing = useSessionState(isMoving);
   const current = useFrame();

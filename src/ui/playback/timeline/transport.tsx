@@ -9,6 +9,7 @@ import { useComparison } from '../../state/comparison.ts';
 import { useHasLongRow, useHasShortRow, useIsNarrow, useMoreDetail } from '../../state/layout.ts';
 import { useLesson } from '../../state/open-lesson.ts';
 import { useOwnSceneCount } from '../../state/own-scenes.ts';
+import { useIsWholeScreen } from '../../state/ring-first.tsx';
 import { CommandBar, type CommandName, Commands } from '../commands/command-bar.tsx';
 import { MoreMenu } from '../commands/more-menu.tsx';
 import { StageBar } from '../commands/stage-bar.tsx';
@@ -26,6 +27,19 @@ import styles from './transport.module.css';
 const ComparedTimeline = lazy(async () => (await import('./compared-timeline.tsx')).ComparedTimeline);
 
 export function Transport(): ReactNode {
+  const isWholeScreen = useIsWholeScreen();
+  // With More detail, the height of the timeline depends on the run, so no empty rows can keep its room.
+  const hasMoreDetail = useMoreDetail();
+  if (isWholeScreen || hasMoreDetail) return <Rows />;
+  return (
+    <section className={styles.transport}>
+      <div className={styles.timeline} />
+      <div className={styles.row} />
+    </section>
+  );
+}
+
+function Rows(): ReactNode {
   const { screen } = useText();
   const isNarrow = useIsNarrow();
   const hasLongRow = useHasLongRow();

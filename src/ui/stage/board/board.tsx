@@ -7,6 +7,7 @@ import type { StagePlan } from '#view/stage';
 import { useReportRows } from '../../actions/drawing-tool.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { useSessionState } from '../../session-context.tsx';
+import { AfterRing } from '../../state/ring-first.tsx';
 import { useStep } from '../../state/step.ts';
 import { Logs } from '../log/log-panel.tsx';
 import { ClusterView } from '../ring/cluster-view.tsx';
@@ -78,9 +79,11 @@ export function Board(props: BoardProps): ReactNode {
       {hasDivider && plan?.divider && <Divider {...plan.divider} />}
       {plan?.logs && (
         <div className={styles.logs} style={boxStyle(plan.logs)} data-part={place === 'main' ? 'logs' : 'side-logs'}>
-          <Lagging when={plan.nodes !== undefined}>
-            <Logs place={place} box={plan.logs} rows={plan.rows} hasHeads={hasRows} />
-          </Lagging>
+          <AfterRing>
+            <Lagging when={plan.nodes !== undefined}>
+              <Logs place={place} box={plan.logs} rows={plan.rows} hasHeads={hasRows} />
+            </Lagging>
+          </AfterRing>
         </div>
       )}
       {plan?.diagram && (

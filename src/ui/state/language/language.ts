@@ -34,6 +34,17 @@ export function useCatalogue(): Catalogue | undefined {
   return store((state) => state.catalogue);
 }
 
+/** Resolves once the page has words to show. */
+export function whenLanguageIsLoaded(): Promise<void> {
+  if (store.getState().catalogue !== undefined) return Promise.resolve();
+  return new Promise((resolve) => {
+    const stop = store.subscribe(() => {
+      stop();
+      resolve();
+    });
+  });
+}
+
 /** What is spoken now, for those that cannot use a hook. */
 export function currentCatalogue(): Catalogue {
   return store.getState().catalogue ?? EN;

@@ -1,0 +1,35 @@
+/** Shows how far a long replay has got, and lets the user keep the steps so far. */
+import { type ReactNode, useEffect, useState } from 'react';
+import { holdBackgroundWork, type Opening } from '#session';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { Button } from '../button.tsx';
+import styles from './notice-bar.module.css';
+
+/** On a slow device, drawing the picture can make a short replay report once or twice. The bar would only flash then. */
+const REPORTS_BEFORE_SHOWN = 3;
+
+/** It lies over the lowest row of controls, which cannot act until the run is there, so that the picture neither moves nor is covered. */
+export function OpeningBar(): ReactNode {
+  const opening = useSessionState((state) => state.opening);
+  return opening !== null && <Progress {...opening} />;
+}
+
+function Progress({ name, made, of }: Opening): ReactNode {
+  // Prefetching would take turns with the run's computation.
+  useEffect(holdBackgroundWork, []);
+  const session = useSession();
+  const { screen } = useText();
+  const [reports, setReports] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each report has another step.
+  useEffect(() => setReports((count) => Math.min(count + 1, REPORTS_BEFORE_SHOWN)), [made]);
+  if (reports < REPORTS_BEFORE_SHOWN) return null;
+  return (
+    <div className={`${styles.bar} ${styles.opening}`} data-code="opening">
+      <div className={styles.words}>
+        <p role="status">{screen.openingSoFar(name, made, of)}</p>
+        <progress value={made} max={of} aria-label={screen.busy} />
+      </div>
+      <Button onClick={() => session.stopOpening()}>{screen.stopHere}</Button>
+    </div>
+  );
+}
