@@ -3,7 +3,9 @@ import { ClusterPage } from '../support/cluster-page.ts';
 import { StaticSite } from '../support/static-site.ts';
 import { expect, test } from '../support/test.ts';
 
-test('served from a path of a host, the page runs its cluster, opens links and asks for nothing outside that path', async ({ page }) => {
+test('served from a path of a host, the page runs its cluster, opens links and asks for nothing outside that path', {
+  tag: '@guide-publish',
+}, async ({ page }) => {
   const site = await StaticSite.open('/~ada/teaching/raft/');
   const missing: string[] = [];
   page.on('response', (response) => {
@@ -22,6 +24,8 @@ test('served from a path of a host, the page runs its cluster, opens links and a
   await page.goto(`${site.url}index.html${link}`);
   await cluster.settled();
   expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
+  // The offline copy starts in the first pause.
+  await expect.poll(() => page.context().serviceWorkers().length).toBe(1);
   expect({ missing, strays: site.strays }).toEqual({ missing: [], strays: [] });
   await site.close();
 });
