@@ -11,6 +11,7 @@ import { mainCatchUp, returnClauses } from '../outcome/return-text.ts';
 import { stateParts } from '../outcome/state-text.ts';
 import type { NarratedRun } from '../run.ts';
 import { findingsOf, isInherited, type RequestGroup } from './findings.ts';
+import { candidateOfCommand } from './reasons/leaders.ts';
 import { type HeadlineSubject, sceneReason } from './reasons/scene-reason.ts';
 import type { SceneScope } from './reasons/scope.ts';
 
@@ -124,6 +125,9 @@ function clausesOf(scope: SceneScope): readonly [main: readonly Clause[], furthe
   const others = { ...summary, returns: summary.returns.filter(({ node }) => node !== winner?.node) };
   const returned = returnClauses(others, text);
   if (first !== undefined && winner === undefined) return [[first], returned];
+  // If nobody has won the user's election, the headline says so, and a node's return is only further news.
+  const endsWithElection = candidateOfCommand(scope.run.frame(summary.commands.at(-1) ?? 0)) !== undefined;
+  if (first === undefined && endsWithElection) return [[], returned];
   const catchUp = mainCatchUp(others);
   const ofReturn: Clause | undefined = catchUp && { words: returned[0] as string, subject: { type: 'catch-up', catchUp } };
   const ofWrites: Clause = { words: words.steadyAcknowledged(acknowledged), subject: { type: 'steady-writes' } };

@@ -5,7 +5,7 @@ import { SettlingRun } from '../outcome/outcome.testkit.ts';
 import { particularReason } from '../particular-reason.ts';
 import { stepAt } from '../step.ts';
 import { commandScenesOf } from './command-scenes.ts';
-import { crash, DEMONSTRATIONS, demonstrate, drop, partition, withScenes, write } from './demonstrations.testkit.ts';
+import { campaign, crash, DEMONSTRATIONS, demonstrate, drop, partition, restart, withScenes, write } from './demonstrations.testkit.ts';
 import { sceneRows } from './scene-rows.ts';
 
 const rowsOf = (run) => sceneRows(run, commandScenesOf(run).all(), run.ownCommands.head(), EN);
@@ -27,6 +27,14 @@ test.each([
 
 test('after a power failure, the paper’s leader does not know that the surviving write is committed', () => {
   expect(resultsOf(DEMONSTRATIONS['power-failure-paper']())[2].reason).toContain('does not know yet that x=7 is committed');
+});
+
+test('an election that the user starts at a restarted node is told, and not only that the node has caught up', () => {
+  const run = demonstrate({}, crash(1), write(7), crash(3), [restart(1), campaign(1)]);
+  expect(resultsOf(run).at(-1)).toMatchObject({
+    headline: expect.stringContaining('node 1 did not win'),
+    furtherNews: 'Node 1 has caught up from the log.',
+  });
 });
 
 test('a write that is doomed when it is appended is told in its own scene, and in no later one', () => {

@@ -1,6 +1,6 @@
 /** The reasons of scenes whose subject is a leader that has taken over, has stepped down or has stayed. */
 import type { NodeId, Term } from '#raft';
-import { type CommandType, entryAt, leaderOf, type NodeView, nodeOf } from '#sim';
+import { type CommandType, entryAt, type Frame, leaderOf, type NodeView, nodeOf } from '#sim';
 import { isRunning } from '../../../network/channels.ts';
 import type { Leadership } from '../../../summary/facts.ts';
 import type { Loss } from '../../../summary/losses.ts';
@@ -98,14 +98,18 @@ function replacingTerm({ run, to }: SceneScope, { health, state, term }: NodeVie
 
 const STARTS_ELECTION: ReadonlySet<CommandType> = new Set(['campaign', 'timeout'] as const);
 
+/** Returns the node at which this step's command starts an election; undefined for any other step. */
+export function candidateOfCommand({ event }: Frame): NodeId | undefined {
+  return event.type === 'command' && STARTS_ELECTION.has(event.command.type) ? event.node : undefined;
+}
+
 /** Explains an election that the user has started, and that its candidate has lost. */
 function failureOfUsersElection(scope: SceneScope, winner: Leadership): Candidate {
   const { run, summary, from, to, text } = scope;
   const candidacies = candidaciesBetween(run, from, to);
   const startedByUser = summary.commands.flatMap((step) => {
-    const { event } = run.frame(step);
-    if (event.type !== 'command' || !STARTS_ELECTION.has(event.command.type)) return [];
-    return candidacies.find(({ node, frame }) => node === event.node && frame >= step) ?? [];
+    const candidate = candidateOfCommand(run.frame(step));
+    return candidacies.find(({ node, frame }) => node === candidate && frame >= step) ?? [];
   });
   const lost = startedByUser.findLast((candidacy) => !candidacy.isWon && candidacy.term <= winner.term);
   if (lost === undefined) return undefined;
