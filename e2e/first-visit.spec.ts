@@ -60,7 +60,7 @@ test('before its scripts arrive, a link shows the header’s frame in the chosen
   page,
 }) => {
   await page.addInitScript(() => localStorage.setItem('flotilla/theme', 'dark'));
-  await page.goto('./#leader-crash');
+  await new ClusterPage(page).open('#leader-crash', 'remembered');
   const looks = (element: Element) => [element, element.querySelector('svg')].map((each) => each.getBoundingClientRect().toJSON());
   const drawn = await page.locator('main > header').evaluate(looks);
   const ground = await page.locator('main').evaluate((main) => getComputedStyle(main).backgroundColor);
@@ -131,7 +131,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await goOn(/^Restart node/, DESK);
   await told(/Now cut the leader off/);
   await goOn('Isolate the leader', PHONE);
-  await told(/still acts as the leader of term \d, but can get acknowledgements from only 1 of 5/);
+  await told(/is cut off from a majority, but still acts as the leader of term \d/);
   await goOn(/^Heal/, PHONE);
   await told(/The network heals/);
   await told(/Now write a value/);

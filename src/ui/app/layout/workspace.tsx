@@ -6,7 +6,7 @@ import { ComparedStage, ComparisonLoader, InspectedRun } from '../../compare/com
 import { lazy } from '../../controls/loading/lazy.ts';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { OpeningBar } from '../../controls/notices/opening-bar.tsx';
-import { useStateAttributes } from '../../controls/screens/page-marks.ts';
+import { StateAttributes } from '../../controls/screens/page-marks.ts';
 import { useView } from '../../current-view.ts';
 import { type FeatureId, features } from '../../installed-features.ts';
 import { useFollowSelection, useFollowTabs } from '../../panels/follow-tabs.ts';
@@ -50,7 +50,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   useFollowTabs(session);
   useFeatureOfRun(mode === 'panels');
   const isPending = useIsStagePending();
-  const root = useStateAttributes(session, !isPending);
+  const root = useRef<HTMLElement>(null);
   useViewParameter();
   useOutlinedPanel();
   const { open: lesson } = useLesson();
@@ -137,6 +137,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       {children}
       <ComparisonLoader />
       <OpeningBar />
+      <StateAttributes root={root} />
     </main>
   );
 }

@@ -1,14 +1,19 @@
 /** The attributes that end-to-end tests wait for: the step shown, and that nothing is pending. They change with every frame, so React does not render them. */
 
-import { type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect } from 'react';
 import type { Session } from '#session';
+import { useSession } from '../../session-context.tsx';
 import { arrival, isArriving } from '../../state/arrival.ts';
 import { secondSessionOf } from '../../state/comparison.ts';
+import { useIsStagePending } from '../../state/pending-stage.ts';
 import { loadPresetBeats } from '../../state/preset-beats.ts';
+import { useIsWholeScreen } from '../../state/ring-first.tsx';
 
-/** `isDrawn` is false while a part of the screen is held back. */
-export function useStateAttributes(session: Session, isDrawn = true): RefObject<HTMLElement | null> {
-  const root = useRef<HTMLElement>(null);
+/** Puts the attributes on `root`. This is a component so that a change of what it waits for renders nothing else. */
+export function StateAttributes({ root }: { readonly root: RefObject<HTMLElement | null> }): null {
+  const session = useSession();
+  const isWholeScreen = useIsWholeScreen();
+  const isDrawn = !useIsStagePending() && isWholeScreen;
   useEffect(() => {
     const element = root.current;
     if (element === null) return;
@@ -37,8 +42,8 @@ export function useStateAttributes(session: Session, isDrawn = true): RefObject<
       // A screen under a rule stays in the document.
       for (const name of ['frame', 'head', 'hash', 'second', 'canUndo', 'settled']) delete element.dataset[name];
     };
-  }, [session, isDrawn]);
-  return root;
+  }, [session, root, isDrawn]);
+  return null;
 }
 
 /** Returns the step and the hash that a comparison's second run shows; empty outside a comparison. */

@@ -1,8 +1,7 @@
 /** The body of a screen without a run: a scrolling area under the header. Most screens use it through `Page`. */
 
-import type { ComponentProps, ReactNode } from 'react';
-import { useSession } from '../../session-context.tsx';
-import { useStateAttributes } from './page-marks.ts';
+import { type ComponentProps, type ReactNode, useRef } from 'react';
+import { StateAttributes } from './page-marks.ts';
 import styles from './screen-page.module.css';
 import { HEADINGS, type PageOutline } from './scroll-position.ts';
 import { usePlace } from './use-place.ts';
@@ -15,7 +14,12 @@ interface ScreenPageProps extends ComponentProps<'main'> {
 }
 
 export function ScreenPage({ label, outline = HEADINGS, className = '', ...rest }: ScreenPageProps): ReactNode {
-  const root = useStateAttributes(useSession());
+  const root = useRef<HTMLElement>(null);
   usePlace(root, outline);
-  return <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest} />;
+  return (
+    <>
+      <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest} />
+      <StateAttributes root={root} />
+    </>
+  );
 }
