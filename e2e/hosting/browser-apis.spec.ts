@@ -45,7 +45,7 @@ interface Api {
   readonly isSynchronous?: true;
   readonly inServiceWorker?: true;
   /** Checks what the page says, or that it does without. It runs after the election. */
-  readonly check: (cluster: ClusterPage) => Promise<void>;
+  readonly check: (cluster: ClusterPage, failure: string) => Promise<void>;
 }
 
 const says = (text: string) => (cluster: ClusterPage) => expect(cluster.page.getByText(text).first()).toBeVisible({ timeout: 30_000 });
@@ -69,7 +69,11 @@ async function reloadsAsOwner(cluster: ClusterPage): Promise<void> {
 /** The APIs of one group fail together, which saves page loads. Their messages do not replace each other. */
 const GROUPS: readonly (readonly Api[])[] = [
   [
-    { path: 'indexedDB', check: says('IndexedDB is not available') },
+    {
+      path: 'indexedDB',
+      // Silence is no refusal, so the notice must not blame a private window for it.
+      check: (cluster, failure) => says(failure === 'never answers' ? 'databases did not open' : 'IndexedDB is not available')(cluster),
+    },
     // Without the Clipboard API, the older copy command may still succeed.
     {
       path: 'navigator.clipboard',
@@ -134,7 +138,7 @@ for (const failure of FAILURES) {
         else await page.addInitScript(prelude);
       }
       const cluster = await playElection(page);
-      for (const { path, check } of apis) await test.step(path, () => check(cluster));
+      for (const { path, check } of apis) await test.step(path, () => check(cluster, failure));
     });
   }
 }
