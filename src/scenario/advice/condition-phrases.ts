@@ -225,6 +225,19 @@ const RESPONSES: readonly Phrase[] = [
   ],
 ];
 
+/** A write, a read or a vote that is "sent" is more likely a request or a decision than one of these messages. */
+const inFlight: Rewrite = ([type, from = '0', to = '0'], { typed }) =>
+  /\b(?:write|entry|vote)\b/i.test(typed) ? [] : `inflight(${from}, ${to}, "${type}") > 0`;
+
+const MESSAGE = '(an? |the )?<type>( message)?';
+const ROUTE = '(( from)? <node>)??( (to|->) <node>)?';
+
+const MESSAGES: readonly Phrase[] = [
+  [`${MESSAGE}${ROUTE}( is)? (sent|in flight)`, inFlight],
+  [`${MESSAGE}( is)? (sent|in flight)${ROUTE}`, inFlight],
+  [`(sent|message) ${MESSAGE}${ROUTE}`, inFlight],
+];
+
 const OTHERS: readonly Phrase[] = [
   ['(no|not) (violations?|data loss)|safety( holds)?|(the )?(cluster )?(is |still )?safe', 'safe'],
   [
@@ -238,4 +251,4 @@ const OTHERS: readonly Phrase[] = [
   ],
 ];
 
-export const CONDITION_PHRASES: readonly Phrase[] = [...OTHERS, ...RESPONSES, ...LEADERS, ...NODES, ...NUMBERS, ...VALUES];
+export const CONDITION_PHRASES: readonly Phrase[] = [...OTHERS, ...RESPONSES, ...LEADERS, ...NODES, ...NUMBERS, ...MESSAGES, ...VALUES];

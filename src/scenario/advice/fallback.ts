@@ -9,7 +9,7 @@ import { isOptionName } from './option-names.ts';
 import { toNode } from './phrases.ts';
 import type { Note } from './text/en.ts';
 
-const LINK_SETTINGS = /^(?:set )?(?:latency|jitter|loss|duplicates|reorder|slow)\b/;
+const LINK_SETTINGS = /^(?:set )?(?:latency|jitter|loss|duplicates|reorder|slow|link all)\b/;
 /** An example needs no more of a line's words than this. */
 const MOST_WORDS = 12;
 
@@ -38,9 +38,14 @@ export function exampleFor(text: string, problem: FileProblem, context: StepCont
   if (keyword === 'choice') candidates.push([ACTION_EXAMPLES.ask, example]);
   const lines = candidates.find((each) => context.problemIn(each) === undefined) ?? [COMMAND_EXAMPLES.crash];
   const setting = keyword === 'set' ? words[0] : words[0] === '=' ? keyword : undefined;
-  const topic = hasCondition ? topicOf(words) : isOptionName(setting ?? '') && 'option';
+  const topic = hasCondition ? topicOf(words) : topicOfCommand(action, setting);
   const isLowerBound = /^(?:term|committed|applied) /.test(condition ?? '');
-  return withNotes({ lines }, isLowerBound ? 'lowerBound' : undefined, topic || noteFor(keyword, problem, hasCondition, own !== undefined));
+  return withNotes({ lines }, isLowerBound ? 'lowerBound' : undefined, topic ?? noteFor(keyword, problem, hasCondition, own !== undefined));
+}
+
+function topicOfCommand(action: string, setting: string | undefined): Note | undefined {
+  if (isOptionName(setting ?? '')) return 'option';
+  return LINK_SETTINGS.test(action) ? 'allLinks' : undefined;
 }
 
 function topicOf(words: readonly string[]): Note | undefined {

@@ -59,6 +59,9 @@ test.each([
   ['unless leader and committed 2 within 1s: crash 1', 'unless leader and commit >= 2 within 1s: crash 1'],
   ['expect 1 and 2 are followers for 1s', 'expect nodes[1].role == "follower" and nodes[2].role == "follower" for 1s'],
   ['expect term = 1 on all', 'expect nodes[1].term == 1 and nodes[2].term == 1 and nodes[3].term == 1'],
+  ['when InstallSnapshot leader -> f is sent: wait', 'when inflight(leader, f, "InstallSnapshot") > 0: wait'],
+  ['when sent RequestVote: wait', 'when inflight(0, 0, "RequestVote") > 0: wait'],
+  ['when a heartbeat is sent to 2: wait', 'when inflight(0, 2, "Heartbeat") > 0: wait'],
   ['expect x = 1 on any node', 'expect value x = 1 on leader'],
   ['expect x is not on any node', 'expect value x = nothing on all'],
   ['expect x = 1 on all followers', 'expect value x = 1 on follower; expect value x = 1 on follower(2)'],
@@ -92,6 +95,9 @@ test.each([
   ['expect x = 1 on 1 and 2 for 1s', 'do not check the conditions at the same time'],
   ['expect x = 1 on all other nodes', 'even an isolated one'],
   ['drop the vote from 2 to 1', 'The vote itself is a “RequestVote reply”.'],
+  ['loss 30%', 'To change every link'],
+  ['link all loss 300', 'To change every link'],
+  ['get x at 1; expect read returns 2', 'expect answered 2 within 1s'],
   ['wipe the disk of 2', 'can never restart'],
 ])('the advice for "%s" says "%s"', (steps, caveat) => {
   expect(adviceFor(steps).text.en).toContain(caveat);

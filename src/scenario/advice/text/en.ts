@@ -66,7 +66,9 @@ export const ADVICE_EN = {
       '“answered 2” checks that the second request has a response, which may also be a refusal. “pendingCalls > 0” checks that a request is still waiting.',
     pending:
       '“pendingCalls” counts the requests that are waiting for a response. A client gives up after 1s by default, so check this for a shorter time.',
-    read: 'A file cannot check what a read returns. “value” checks what the node stores, and “expect safe” fails if a read was stale. To check that a “get” has a response, write “expect answered within 1s”.',
+    read: 'A file cannot check what a read returns. “value” checks what the node stores, and “expect safe” fails if a read was stale. To check that a “get” has a response, name it by its place among all requests: “expect answered 2 within 1s” waits for the second.',
+    allLinks:
+      'A step changes only the link that it names. To change every link for the whole run, put an option such as “latency: 50ms” or “loss: 300” (per thousand messages) in the section “cluster:”.',
     repeat: 'Write that line once for each message.',
     earlier:
       'To compare with an earlier term, write “let before = term” at that point, and “expect term > before” or “expect term == before” here.',

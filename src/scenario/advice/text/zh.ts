@@ -60,7 +60,9 @@ export const ADVICE_ZH: AdviceWords = {
     applied: '节点应用了已提交的写入之后才有这个值。',
     answered: '“answered 2”检查第二个请求是否已收到响应，拒绝也算响应。“pendingCalls > 0”检查是否还有请求在等待。',
     pending: '“pendingCalls”是正在等待响应的请求数。客户端默认在 1s 后放弃，所以检查的时间要比这更短。',
-    read: '场景文件无法检查读请求返回的值。“value”检查节点存储的值；如果读到过期的值，“expect safe”会失败。要检查“get”是否收到响应，请写“expect answered within 1s”。',
+    read: '场景文件无法检查读请求返回的值。“value”检查节点存储的值；如果读到过期的值，“expect safe”会失败。要检查“get”是否收到响应，请写出它在所有请求中的序号：“expect answered 2 within 1s”等待第二个请求的响应。',
+    allLinks:
+      '一个步骤只改变它指定的那条链路。要在整个运行中改变所有链路，请在“cluster:”一节中写入选项，例如“latency: 50ms”或“loss: 300”（以千分之一为单位）。',
     repeat: '每条消息各写一次这一行。',
     earlier: '要与之前的任期比较，请在那时写“let before = term”，再在这里写“expect term > before”或“expect term == before”。',
     log: '未提交的条目还没有对应的值。要检查日志，请用它的最后索引，例如“expect nodes[2].last == 2”。',
