@@ -1,4 +1,4 @@
-/** The one sentence of advice under a challenge's checklist. It first says how to act, and later what the attempt still lacks. */
+/** The advice under a challenge's checklist. It first says how to act, and later what the attempt still lacks. */
 
 import type { ReactNode } from 'react';
 import { attemptOf } from '#scenario';
@@ -28,6 +28,8 @@ export function Guidance({ run, advice, isHinted, hasBegun }: GuidanceProps): Re
   if (!hasBegun) return <p>{howToBegin(text, run.file, { isTouchScreen, isManual, hasWaitingMessage })}</p>;
   // A player who has chosen one message knows how to choose the next.
   const hasChosenMessage = attemptOf(run, scenario)?.some(({ command }) => command.type === 'deliver' || command.type === 'drop');
-  if (hasWaitingMessage && !hasChosenMessage) return <p>{howToChooseMessage(text, run.file, isTouchScreen)}</p>;
-  return advice !== '' && <p>{advice}</p>;
+  if (!hasWaitingMessage || hasChosenMessage) return advice !== '' && <p>{advice}</p>;
+  const howToChoose = howToChooseMessage(text, run.file, isTouchScreen);
+  // The player needs the unmet goal in order to choose the right message.
+  return <p>{advice === '' ? howToChoose : text.course.howToAct.both(advice, howToChoose)}</p>;
 }
