@@ -63,11 +63,13 @@ async function open(profile: BrowserContext, device: Device, url: string, name: 
   const isLink = url.includes('#');
   const paints = await page.evaluate(paintsOfOpening, isLink);
   const shown = paints.filter(({ headline }) => (isLink ? headline === paints.at(-1)?.headline : headline !== ''));
+  // On a phone, the frame of index.html has nothing that counts as content.
+  const hasFirstPaint = device === 'loopback' && url.endsWith(BUILT_IN);
   const label = `${name} on ${device}`;
   return [
     figure(`${label}: the ring and its headline`, shown[0]?.time ?? Number.NaN, 'ms'),
     figure(`${label}: the whole screen`, shown.find(({ isWhole }) => isWhole)?.time ?? Number.NaN, 'ms'),
-    ...(name === 'A built-in scenario' ? [figure(`${label}: first paint`, await page.evaluate(firstPaint), 'ms')] : []),
+    ...(hasFirstPaint ? [figure(`${label}: first paint`, await page.evaluate(firstPaint), 'ms')] : []),
   ];
 }
 
