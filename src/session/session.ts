@@ -154,7 +154,7 @@ export class Session extends RunQueries {
     this.#stepper.previousMoment();
   }
 
-  /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
+  /** Changes the settings of playback, such as Auto speed and the scenes at which it holds. It does not start playback. */
   setPlay(options: PlayOptions): void {
     const { from: _from, notedScenes: _notedScenes, sceneSource: _sceneSource, scenes, ...play } = options;
     this.#pacer.setScenes(options);

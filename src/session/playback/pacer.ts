@@ -49,8 +49,8 @@ export interface PacedScenes {
  * Owns the goal, and chooses the phase. It never moves the playhead itself.
  *
  * Invariants:
- * - `#goal` alone says where playback pauses by itself. Every Play replaces it, and a change of the run's commands drops its destination.
- * - The phase is not stored. `#phaseAt` computes it from the cursor and the state of the three parts.
+ * - `#goal` alone says where playback pauses by itself. Every Play replaces it, and a command, Undo or Redo drops its destination.
+ * - The phase is not stored. `#updatePhase` computes it from the cursor and the state of the three parts.
  */
 export class Pacer {
   readonly #lookahead: Lookahead;
@@ -92,7 +92,7 @@ export class Pacer {
   }
 
   /** Returns true if playback has reached the last scene, and its goal is to pause there. */
-  endsAtThisScene(): boolean {
+  hasReachedConclusion(): boolean {
     return includesConclusion(this.#goal) && this.#scenes.isAtConclusion();
   }
 
@@ -127,7 +127,7 @@ export class Pacer {
     const tick: Tick = { cursor, now, seconds, text };
     const knownUntil = this.#lookahead.look(now);
     // The prelude keeps its speed even if it contains commands of the user that could be announced.
-    const phase = this.#preludeAt(cursor) ?? this.#phaseAt(cursor);
+    const phase = this.#preludeAt(cursor) ?? this.#updatePhase(cursor);
     switch (phase.type) {
       case 'prelude':
         return this.#advanceInPrelude(phase.length, tick);
@@ -147,7 +147,7 @@ export class Pacer {
    * plan if playback starts at this frame, or a command or Undo has led to it.
    */
   arrive(cursor: FrameNumber, plan?: Plan): Narration {
-    const phase = this.#phaseAt(cursor);
+    const phase = this.#updatePhase(cursor);
     if (phase.type === 'announcement') return narrationBefore(phase.announcement.scene);
     if (phase.type === 'result') return this.#narrationInsteadOf(phase.result, phase.scene);
     if (phase.type === 'scenes') return this.#scenes.arrive(cursor);
@@ -163,7 +163,7 @@ export class Pacer {
   }
 
   /** Brings the replay up to date with the cursor, and returns the phase that then applies. */
-  #phaseAt(cursor: FrameNumber): Phase {
+  #updatePhase(cursor: FrameNumber): Phase {
     this.#followReplay(cursor);
     const announcement = this.#replayed.announcement();
     if (announcement !== undefined) return { type: 'announcement', announcement };
@@ -217,6 +217,7 @@ export class Pacer {
   }
 
   #advanceInPrelude(length: VirtualTime, { now, seconds }: Tick): Plan {
+    // The narration says that playback is fast-forwarding through `length` of virtual time.
     const narration = { ...NO_NARRATION, leap: length, isPast: true, isPrelude: true };
     return { time: now + (length / PRELUDE.seconds) * seconds, lastFrame: this.#firstScene, narration };
   }

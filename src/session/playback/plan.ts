@@ -22,7 +22,7 @@ export type Goal =
 export interface StartOptions {
   /** The user pressed Play, so playback leaves the scene on the screen at once, and pauses at the last scene. */
   readonly isByUser?: boolean;
-  /** Playback pauses at the next scene of the user's commands, whose frame may not be known yet. */
+  /** Playback pauses at the next scene of the user's commands. An author's scene has a known frame, which is given as `until` instead. */
   readonly stopsAtScene?: boolean;
 }
 

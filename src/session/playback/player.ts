@@ -16,7 +16,7 @@ import type { Breakpoints } from './breakpoints.ts';
 import type { PacedScenes, Pacer } from './pacer.ts';
 import type { Partner } from './partner.ts';
 import { goalOf, NO_LIMIT, type Plan, type StartOptions } from './plan.ts';
-import { advance, clampSpeed, pictureOf } from './playhead.ts';
+import { advance, clampSpeed, secondsOfTick } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
 import { violationNotice } from './stop-condition.ts';
 
@@ -226,13 +226,14 @@ export class Player {
 
   /** Plays one animation frame. */
   #tick(realMillis: number): void {
+    // The store's released name for the narration is `telling`.
     const { status, telling: earlierNarration } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
     const { time, plan } = this.#planTick(realMillis);
     this.#moveTo(time);
     if (plan !== undefined) {
       publishNarration(this.#store, this.#pacer.arrive(this.#cursor, plan));
-      if (this.#pacer.endsAtThisScene()) update(this.#store, { playing: false });
+      if (this.#pacer.hasReachedConclusion()) update(this.#store, { playing: false });
     }
     const isWaitingForNodes = this.#wantedTime !== undefined;
     this.#requestEventsUpTo(time);
@@ -245,13 +246,14 @@ export class Player {
   /** Returns the time that the playhead should reach in this animation frame. At Auto speed, it also returns the pacer's plan. */
   #planTick(realMillis: number): { readonly time: VirtualTime; readonly plan?: Plan } {
     const state = this.#store.getState();
-    const seconds = pictureOf(realMillis) * state.tempo;
-    // The story of a rule, which is a comparison, moves between its scenes at a pace of its own.
+    const seconds = secondsOfTick(realMillis) * state.tempo;
+    // A comparison that shows a rule of Raft kept and broken has its own scenes, and sets the pace between them.
     const storyTime = this.partner?.lead(seconds);
     if (storyTime !== undefined) {
       this.#plannedLastFrame = NO_LIMIT;
       return { time: storyTime };
     }
+    // `byMeaning` is the store's released name for Auto speed.
     const isAutoSpeed = state.byMeaning;
     if (!isAutoSpeed) return { time: advance(this.#now, realMillis, state.speed) };
     const plan = this.#pacer.advance(this.cursor(), this.#now, seconds, state);
@@ -263,7 +265,8 @@ export class Player {
   #moveTo(wantedTime: VirtualTime): void {
     const frames = this.#run.frames();
     const from = this.cursor();
-    const time = Math.min(wantedTime, this.#run.horizon());
+    const nextEventTime = this.#run.horizon();
+    const time = Math.min(wantedTime, nextEventTime);
     const destination = this.#pacer.destination(from);
     const lastFrame = Math.min(destination, this.#lastFrameAtAutoSpeed());
     const to = Math.max(from, Math.min(frames.numberAt(time), lastFrame));

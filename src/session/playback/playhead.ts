@@ -5,14 +5,14 @@ import { SPEED } from '../state/store.ts';
 /** A longer pause between two animation frames (a hidden tab, a breakpoint) is not made up for. Milliseconds. */
 const LONGEST_TICK = 100;
 
-/** The seconds of play that one picture stands for. */
-export function pictureOf(realMillis: number): number {
+/** Returns the real seconds that one animation frame counts for. */
+export function secondsOfTick(realMillis: number): number {
   return Math.max(0, Math.min(realMillis, LONGEST_TICK)) / 1_000;
 }
 
 /** Where the playhead would be after that much real time. */
 export function advance(now: VirtualTime, realMillis: number, speed: number): VirtualTime {
-  return now + pictureOf(realMillis) * speed;
+  return now + secondsOfTick(realMillis) * speed;
 }
 
 export function clampSpeed(microsPerSecond: number): number {

@@ -145,7 +145,8 @@ export class ScenePacer {
     const { frame: lastFrame } = this.#momentBefore(scene, cursor) ?? scene;
     const end = this.#lookahead.timeOf(lastFrame);
     // A frame that is not known yet has the time of the last known one. If the lookahead lags, playback goes on slowly beyond it.
-    if (now >= end + JUST_AFTER) return { time: now + speedAt(this.#lookahead.pace(), 0, 0) * seconds, lastFrame };
+    if (now >= end + JUST_AFTER) return { time: now + this.#speedAtMoment() * seconds, lastFrame };
+    // The playhead aims just after the frame's time, so that rounding cannot leave it before the frame.
     return { time: Math.min(this.#timeOnWay(now, end, seconds), end + JUST_AFTER), lastFrame };
   }
 
@@ -204,6 +205,11 @@ export class ScenePacer {
       const isDecisive = DECISIVE_MOMENTS.has(type) || NETWORK_FAULTS.has(parts[0]?.command?.type);
       return isDecisive && this.#limits.allows(type, this.#lookahead.nodeCount());
     });
+  }
+
+  /** Returns the lowest speed, which applies where both the previous and the next moment are at no distance. */
+  #speedAtMoment(): number {
+    return speedAt(this.#lookahead.pace(), 0, 0);
   }
 
   /** Returns the time that playback reaches in `seconds` on its way to `end`. As with headlines, it is slower near a moment. */
