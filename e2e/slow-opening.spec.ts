@@ -91,6 +91,7 @@ function pressWithFirstRing(key) {
   const observer = new MutationObserver(() => {
     if (document.querySelector('[data-node]') === null) return;
     observer.disconnect();
+    window.hadOnlyRing = document.querySelector('#transport button') === null;
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
   });
   observer.observe(document, { childList: true, subtree: true });
@@ -99,7 +100,10 @@ function pressWithFirstRing(key) {
 test('a key that is pressed while only the ring is there is not lost', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
   await page.addInitScript(pressWithFirstRing, '.');
+  // Only a page that starts slowly paints its ring first.
+  await page.route('**/first-view-*.js', (route) => setTimeout(() => route.continue(), 1_000));
   await page.goto('./#leader-crash?step=30');
   await page.locator('[data-settled="true"][data-frame="31"]').waitFor();
+  expect(await page.evaluate(() => window.hadOnlyRing)).toBe(true);
   await page.close();
 });

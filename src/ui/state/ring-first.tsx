@@ -1,6 +1,9 @@
-/** The first paint of a link has only the ring and its headline. On a slow device, the rest of the screen would delay them noticeably. */
+/** After a slow start, the first paint of a link has only the ring and its headline, because the rest would delay them noticeably. */
 import { createContext, type ReactNode, useContext, useDeferredValue, useLayoutEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+
+/** A page that is ready within these milliseconds draws everything at once. On so fast a device, a second paint costs more than it gains. */
+const QUICK_START = 800;
 
 const IsWholeScreen = createContext(true);
 
@@ -12,7 +15,8 @@ export function useIsWholeScreen(): boolean {
 /** `defersRest` counts only when this component mounts. */
 export function RingFirst({ defersRest, children }: { readonly defersRest: boolean; readonly children: ReactNode }): ReactNode {
   const [hasInput, setHasInput] = useState(false);
-  const isWhole = useDeferredValue(true, !defersRest) || hasInput;
+  const [isWholeAtOnce] = useState(() => !defersRest || performance.now() < QUICK_START);
+  const isWhole = useDeferredValue(true, isWholeAtOnce) || hasInput;
   useLayoutEffect(() => {
     if (isWhole) return undefined;
     // The control that handles a key or a press may be one of the deferred parts.
