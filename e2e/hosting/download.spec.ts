@@ -10,7 +10,7 @@ test.use({ savesData: false });
 
 test('a link stays within its budget, and the README states its download', async ({ browser, baseURL }) => {
   const bytes = await measurePage(browser, baseURL, resolve(ROOT, 'dist'));
-  expect(bytes.script).toBeLessThanOrEqual(620_000);
+  expect(bytes.script).toBeLessThanOrEqual(587_000);
   expect(bytes.worker).toBeLessThanOrEqual(80_000);
 
   const readme = readFileSync(resolve(ROOT, 'README.md'), 'utf8');
