@@ -20,7 +20,7 @@ test('the button skips to the outcome of an isolated leader', async ({ page }) =
   await cluster.open('#calm-election?step=60', 'learn');
   await cluster.choose('faults', 'Isolate the leader');
   await cluster.button('Skip to the outcome').click();
-  await expect(narration(page)).toContainText(/Node \d still acts as the leader/);
+  await expect(narration(page)).toContainText(/Node \d is cut off from a majority, but still acts as the leader/);
 });
 
 test('in Present, the key skips to the outcome of a crash', async ({ page }) => {
@@ -31,7 +31,7 @@ test('in Present, the key skips to the outcome of a crash', async ({ page }) => 
   await cluster.settled();
   const leader = await cluster.leaderId();
   for (const key of [`${leader}`, 'k', 'u']) await page.keyboard.press(key);
-  await expect(narration(page)).toContainText(/x=7 is committed\..*The client got no response/);
+  await expect(narration(page)).toContainText(/x=7 is committed\..*crashed before it could answer the client/);
   await cluster.button('Summary').click();
   await expect(summary(page)).toContainText(`Node ${leader} (term 1, crashed), then node`);
 });
