@@ -77,13 +77,19 @@ for (const link of sampleOf(LINKS, 2)) {
   });
 }
 
-test('a long replay shows its progress in place of a picture, and can be stopped', async ({ page }) => {
+test('a long replay shows its progress in place of a picture, and can be stopped', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
+  // A fast computer would finish the replay before the button is pressed.
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 3 });
   await page.goto('./#fifty?step=190000');
   await expect(page.getByRole('status').filter({ hasText: /^Opening “fifty”: step [\d,]+ of 190,000/ })).toBeInViewport();
   await expect(page.locator('[data-part="ring"]')).toHaveCount(0);
   await page.getByRole('button', { name: 'Stop here' }).click();
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   await page.locator('[data-settled="true"] [data-part="ring"]').waitFor();
   expect(await new ClusterPage(page).frame()).toBeLessThan(190_000);
+  await page.close();
 });
 
 /** Runs in the page. Presses a key as soon as the ring is there. */
