@@ -17,7 +17,7 @@ const DEVICES = {
 } as const;
 type Device = keyof typeof DEVICES;
 
-/** What the screen showed from one paint on. */
+/** The contents of the screen from one paint on. */
 interface Paint {
   readonly time: number;
   /** Empty unless the ring is there too. */

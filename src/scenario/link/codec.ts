@@ -110,7 +110,7 @@ export interface PayloadReaders {
   readonly decodeLessonPath: typeof decodeLessonPath;
 }
 
-/** What has to be loaded before a link can be decoded. */
+/** The parts that have to be loaded before a link can be decoded. */
 export interface LinkNeeds {
   readonly inflate: boolean;
   readonly decodeLessonPath: boolean;

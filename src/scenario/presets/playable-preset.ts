@@ -1,4 +1,4 @@
-/** What the page needs to know about one preset. It needs no other preset, so a link downloads only its own. */
+/** The facts that the page needs about one preset. It needs no other preset, so a link downloads only its own. */
 import type { FrameNumber, RunOptions } from '#sim';
 import type { ScenarioFile } from '../file/read.ts';
 import type { Beat } from '../file/run.ts';

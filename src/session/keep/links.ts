@@ -95,7 +95,7 @@ export class Links {
 
   /** Starts to download the preset that a scenario is named after, whose scenes the page will ask for. */
   prefetchPreset(scenario: Scenario): void {
-    // Whoever needs the preset reports a failure.
+    // The code that needs the preset reports a failure.
     this.#load([scenario]).catch(() => undefined);
   }
 

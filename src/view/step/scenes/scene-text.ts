@@ -91,7 +91,7 @@ function eventHeadline(scope: SceneScope, clauses: readonly Clause[]): Clause | 
   return { words, subject: rivals === undefined ? { type: 'state' } : { type: 'leader', rivals } };
 }
 
-/** Of two clauses, the reason explains the one with the lower rank, or else the first. */
+/** The reason explains the clause with the lower rank, or the first one if their ranks are equal. */
 function rankOf(run: NarratedRun, subject: HeadlineSubject): number {
   if (subject.type === 'takeover' || subject.type === 'step-down') return 2;
   if (subject.type !== 'request') return 4;

@@ -1,4 +1,4 @@
-/** What the reason of a scene may read, and how its sentences are put together. */
+/** The facts that the reason of a scene may read, and the helpers that join its sentences. */
 import { type Frame, followsRaft } from '#sim';
 import { lettersOf } from '../../../drawing/index.ts';
 import type { Catalogue } from '../../../text/catalogue.ts';

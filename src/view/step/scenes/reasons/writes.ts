@@ -14,7 +14,7 @@ import { staleLeader } from './leaders.ts';
 import { droppedCopies, droppedReplies, forwardOf, lostCopiesOf, lostForwarding, resentCopies } from './lost-messages.ts';
 import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
 
-/** Of several writes, it explains the last one that lost a copy to the user, or else the last one. */
+/** Explains the last write of which the user dropped a copy, or else the last write. */
 export function committedReason(scope: SceneScope, requests: readonly RequestFate[]): Candidate {
   const fate = requests.findLast((each) => lostCopiesOf(scope, each).some(wasDropped)) ?? (requests.at(-1) as RequestFate);
   const copies = lostCopiesOf(scope, fate);
