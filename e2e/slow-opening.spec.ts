@@ -46,6 +46,13 @@ function recordPlaces() {
   requestAnimationFrame(look);
 }
 
+/** Runs in the page. A font that is requested only by the first text replaces another font after the first paint. */
+function recordUnrequestedFonts() {
+  addEventListener('DOMContentLoaded', () => {
+    window.unrequestedFonts = [...document.fonts].filter(({ status }) => status === 'unloaded').map(({ family }) => family);
+  });
+}
+
 const PHONE = { width: 390, height: 664 };
 const LINKS = [
   '#leader-crash?step=30',
@@ -60,6 +67,7 @@ for (const link of sampleOf(LINKS, 2)) {
   test(`the ring keeps its place from its first paint: ${link}`, async ({ browser, baseURL }) => {
     const page = await browser.newPage({ baseURL, viewport: PHONE, serviceWorkers: 'block' });
     await page.addInitScript(recordPlaces);
+    await page.addInitScript(recordUnrequestedFonts);
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
     const placesWhenSettled = async () => {
@@ -69,6 +77,7 @@ for (const link of sampleOf(LINKS, 2)) {
     await page.goto(`./${link}`);
     const places = await placesWhenSettled();
     expect(places).toHaveLength(1);
+    expect(await page.evaluate(() => window.unrequestedFonts)).toEqual([]);
     if (link === LINKS[0]) {
       await page.reload();
       expect(await placesWhenSettled()).toEqual(places);

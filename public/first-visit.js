@@ -25,10 +25,11 @@ try {
 
 // A link needs these files, which the first script would otherwise request only after it has run.
 if (location.hash !== '' && document.currentScript?.dataset.links) {
-  const { links, packed, reader, presets, views, fonts } = document.currentScript.dataset;
-  const preload = (file, kind) =>
-    document.head.appendChild(Object.assign(document.createElement('link'), { ...kind, crossOrigin: '', href: `./assets/${file}` }));
-  const preloadScript = (file) => preload(file, { rel: 'modulepreload' });
+  const { links, packed, reader, presets, views } = document.currentScript.dataset;
+  const preloadScript = (file) =>
+    document.head.appendChild(
+      Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href: `./assets/${file}` }),
+    );
   const preset = presets.split(' ').filter((file) => `#${file.replace(/-\w+\.js$/, '')}` === location.hash.split('?')[0]);
   // These patterns follow `needsOfLink`. A link that they miss still opens, one round trip later.
   const isPacked = /^#(v\d+|kept)\/|[?&;]beats=/.test(location.hash);
@@ -37,7 +38,8 @@ if (location.hash !== '' && document.currentScript?.dataset.links) {
   for (const file of [...codec.split(' '), ...preset]) preloadScript(file);
   // Fonts would take bandwidth from the scripts, and can arrive while those run. The views are the largest script.
   document.documentElement.dataset.preloadsFonts = '';
-  preloadScript(views).addEventListener('load', () => {
-    for (const file of fonts.split(' ')) preload(file, { rel: 'preload', as: 'font' });
-  });
+  const loadFonts = () => Promise.allSettled(Array.from(document.fonts, (font) => font.load()));
+  preloadScript(views).addEventListener('load', loadFonts);
+  // The style sheet that declares the fonts may arrive after the views.
+  document.addEventListener('DOMContentLoaded', loadFonts);
 }

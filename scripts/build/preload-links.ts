@@ -24,7 +24,6 @@ export function preloadLinks(): Plugin {
           reader: filesFor(chunks, /\/keep\/(link-codec|packed-links|scenario-files)\.ts$/),
           presets: filesFor(chunks, /\.raft\?raw&played$/),
           views: [chunkNamed(chunks, VIEWS).fileName],
-          fonts: Object.keys(bundle).filter((name) => name.endsWith('.woff2')),
         };
         const attributes = Object.entries(lists).map(([name, files]) => `data-${name}="${files.map((file) => basename(file)).join(' ')}"`);
         // A policy in a meta element stops the preload scanner, so files named after the blocking script would wait for it.
