@@ -4,7 +4,7 @@ import { type RefObject, useEffect } from 'react';
 import type { Session } from '#session';
 import { useSession } from '../../session-context.tsx';
 import { arrival, isArriving } from '../../state/arrival.ts';
-import { secondSessionOf } from '../../state/comparison.ts';
+import { secondSessionOf, useIsStoryLoading } from '../../state/comparison.ts';
 import { useIsStagePending } from '../../state/pending-stage.ts';
 import { loadPresetBeats } from '../../state/preset-beats.ts';
 import { useIsWholeScreen } from '../../state/ring-first.tsx';
@@ -13,7 +13,8 @@ import { useIsWholeScreen } from '../../state/ring-first.tsx';
 export function StateAttributes({ root }: { readonly root: RefObject<HTMLElement | null> }): null {
   const session = useSession();
   const isWholeScreen = useIsWholeScreen();
-  const isDrawn = !useIsStagePending() && isWholeScreen;
+  const isStoryLoading = useIsStoryLoading();
+  const isDrawn = !useIsStagePending() && isWholeScreen && !isStoryLoading;
   useEffect(() => {
     const element = root.current;
     if (element === null) return;
