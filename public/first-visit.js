@@ -38,8 +38,5 @@ if (location.hash !== '' && document.currentScript?.dataset.links) {
   for (const file of [...codec.split(' '), ...preset]) preloadScript(file);
   // Fonts would take bandwidth from the scripts, and can arrive while those run. The views are the largest script.
   document.documentElement.dataset.preloadsFonts = '';
-  const loadFonts = () => Promise.allSettled(Array.from(document.fonts, (font) => font.load()));
-  preloadScript(views).addEventListener('load', loadFonts);
-  // The style sheet that declares the fonts may arrive after the views.
-  document.addEventListener('DOMContentLoaded', loadFonts);
+  preloadScript(views).addEventListener('load', () => Promise.allSettled(Array.from(document.fonts, (font) => font.load())));
 }
