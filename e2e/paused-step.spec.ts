@@ -31,6 +31,14 @@ function readStep(page: Page): Promise<readonly string[]> {
   });
 }
 
+/** A link that opens before its first command offers Start, and the line above its headline then says what Start will play. */
+async function expectSameStep(page: Page, linked: Page): Promise<void> {
+  const [shown, expected] = [await readStep(page), await readStep(linked)];
+  const offersStart = await linked.getByRole('button', { name: 'Start', exact: true }).isVisible();
+  const firstLine = offersStart && expected[0]?.includes('Next: ') ? 1 : 0;
+  expect(shown.slice(firstLine), linked.url()).toEqual(expected.slice(firstLine));
+}
+
 type Move = (cluster: ClusterPage, random: Random) => Promise<unknown>;
 
 const press =
@@ -95,7 +103,7 @@ for (const [seed, { name, address, moves }] of CASES.entries()) {
       const fresh = new ClusterPage(await context.newPage());
       await fresh.page.goto(link.href);
       await fresh.settled();
-      await expect(async () => expect(await readStep(page), link.href).toEqual(await readStep(fresh.page))).toPass({ timeout: 8_000 });
+      await expect(() => expectSameStep(page, fresh.page)).toPass({ timeout: 8_000 });
       await fresh.page.close();
     }
   });
