@@ -176,12 +176,6 @@ export class HeadlinePacer {
     return this.#narrate(this.#momentAt(cursor), cursor);
   }
 
-  /** Returns the narration of the moment that was shown last, if that precedes the frame `next`. */
-  narrationBefore(next: FrameNumber): Narration | undefined {
-    const { moment } = this.#headline;
-    return moment !== null && moment.frame < next ? this.#narrate(moment, next - 1) : undefined;
-  }
-
   /** Also tells `HeadlineAge` which of the moment's events have been shown. */
   #narrate(moment: Moment | null, cursor: FrameNumber): Narration {
     if (moment !== null) this.#age.show(moment, cursor);

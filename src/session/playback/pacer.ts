@@ -6,14 +6,14 @@
  * stands still until a text has been read.
  */
 
-import type { FrameNumber, Moment, VirtualTime } from '#sim';
+import type { FrameNumber, VirtualTime } from '#sim';
 import { type Narration, NO_NARRATION } from '../state/narration.ts';
 import { HeadlinePacer } from './headline-pacer.ts';
 import type { Lookahead } from './lookahead.ts';
 import { momentAt } from './moments.ts';
 import { type Goal, includesConclusion, isDestination, NO_LIMIT, type Plan, type Tick, withoutDestination } from './plan.ts';
 import type { ShownText } from './reading-time.ts';
-import { type Announcement, narrationBefore, type ReplayedScene, ReplayedScenes, type SceneSource } from './replayed-scenes.ts';
+import { type Announcement, narrationOf, type ReplayedScene, ReplayedScenes, type SceneSource } from './replayed-scenes.ts';
 import { type NotedScene, ScenePacer } from './scene-pacer.ts';
 
 /** If more than `moments` moments precede the first scene, they are not narrated, and are played in `seconds` seconds. */
@@ -24,14 +24,12 @@ const PRELUDE = { moments: 6, seconds: 4 };
  *
  * - `prelude`: it hurries through a long preparation, of `length` virtual time, to the first scene.
  * - `announcement`: it names the user's next command, and passes over the idle time before it (`ReplayedScenes`).
- * - `result`: the user's command has had its `result`, and playback goes on to the scene that states it (`ReplayedScenes`).
  * - `scenes`: it holds at a scene, or is on its way to one (`ScenePacer`).
  * - `headlines`: no scene leads it, so it narrates every moment (`HeadlinePacer`).
  */
 type Phase =
   | { readonly type: 'prelude'; readonly length: VirtualTime }
   | { readonly type: 'announcement'; readonly announcement: Announcement }
-  | { readonly type: 'result'; readonly result: Moment; readonly scene: ReplayedScene }
   | { readonly type: 'scenes' }
   | { readonly type: 'headlines' };
 
@@ -133,8 +131,6 @@ export class Pacer {
         return this.#advanceInPrelude(phase.length, tick);
       case 'announcement':
         return this.#replayed.advance(phase.announcement, tick);
-      case 'result':
-        return { ...this.#replayed.advanceToScene(phase.scene, tick), narration: this.#narrationInsteadOf(phase.result, phase.scene) };
       case 'scenes':
         return this.#advanceAmongScenes(tick);
       case 'headlines':
@@ -148,8 +144,7 @@ export class Pacer {
    */
   arrive(cursor: FrameNumber, plan?: Plan): Narration {
     const phase = this.#updatePhase(cursor);
-    if (phase.type === 'announcement') return narrationBefore(phase.announcement.scene);
-    if (phase.type === 'result') return this.#narrationInsteadOf(phase.result, phase.scene);
+    if (phase.type === 'announcement') return narrationOf(phase.announcement);
     if (phase.type === 'scenes') return this.#scenes.arrive(cursor);
     if (plan === undefined) return this.#headlines.narrationAt(cursor);
     // The moments of the prelude pass without their headlines.
@@ -167,17 +162,7 @@ export class Pacer {
     this.#followReplay(cursor);
     const announcement = this.#replayed.announcement();
     if (announcement !== undefined) return { type: 'announcement', announcement };
-    const prelude = this.#preludeAt(cursor);
-    if (prelude !== undefined) return prelude;
-    if (this.#scenes.isActive(cursor)) return { type: 'scenes' };
-    const scene = this.#replayed.coming(cursor, this.#goal);
-    const result = scene && this.#replayed.resultAt(cursor, scene);
-    return scene !== undefined && result !== undefined ? { type: 'result', result, scene } : { type: 'headlines' };
-  }
-
-  /** The previous headline stays until the scene appears, because a text in between could not be read. */
-  #narrationInsteadOf(result: Moment, scene: ReplayedScene): Narration {
-    return this.#headlines.narrationBefore(result.frame) ?? narrationBefore(scene);
+    return this.#preludeAt(cursor) ?? { type: this.#scenes.isActive(cursor) ? 'scenes' : 'headlines' };
   }
 
   /** Returns the prelude if the cursor is in it. It reaches from the start of playback to the first scene. */

@@ -2,12 +2,11 @@
  * Finds the scenes of the user's commands when a run is played again, and announces them. Such a scene consists of one or more commands
  * and their result. It stands at the frame in which the run has settled after them.
  */
-import { type FrameNumber, type Moment, type MomentType, speedAt } from '#sim';
+import type { FrameNumber } from '#sim';
 import { type Narration, NO_NARRATION } from '../state/narration.ts';
 import { JUST_AFTER } from './holds.ts';
 import type { Lookahead } from './lookahead.ts';
-import { momentAt, momentsAfter } from './moments.ts';
-import { type Goal, NO_LIMIT, type Plan, type Reach, type Tick } from './plan.ts';
+import { type Goal, NO_LIMIT, type Plan, type Tick } from './plan.ts';
 import type { NotedScene } from './scene-pacer.ts';
 
 /** The frame of a scene that has not settled yet. No playhead reaches it. */
@@ -15,12 +14,6 @@ export const UNSETTLED: FrameNumber = NO_LIMIT;
 
 /** The idle time before a command takes this many seconds, in which the page names the command. */
 const ANNOUNCEMENT_SECONDS = 1.8;
-
-/** If such a moment is the last before a scene, the scene's headline says the same, as in "x=7 is committed". */
-const RESULTS: ReadonlySet<MomentType> = new Set<MomentType>(['commit', 'read', 'refused', 'repair', 'step-down']);
-
-/** From such a moment to its scene, playback covers a heartbeat interval each second, and is at least this many times its slowest speed. */
-const RESULT_SPEEDUP = 2.5;
 
 export interface ReplayedScene {
   /** The frame of its first command. */
@@ -30,8 +23,6 @@ export interface ReplayedScene {
   readonly isLast: boolean;
   /** The previous scene has told all that happens before `start`. */
   readonly followsResult: boolean;
-  /** The scene's text states its result. Otherwise it only names its commands. */
-  readonly statesResult?: boolean;
 }
 
 /** The scenes of the user's commands. The page computes them on demand, because the last one can settle with any new frame. */
@@ -102,25 +93,6 @@ export class ReplayedScenes {
     return { frame: cursor, letters: this.#source?.lettersAt(cursor) ?? 0, isConclusion: scene.isLast };
   }
 
-  /** Returns the current moment if the coming scene is about to state the same result. That moment needs no headline and no hold. */
-  resultAt(cursor: FrameNumber, scene: ReplayedScene): Moment | undefined {
-    const moments = this.#lookahead.moments();
-    const moment = momentAt(moments, cursor);
-    if (!scene.statesResult || moment === null || moment.frame < scene.start || !RESULTS.has(moment.type)) return undefined;
-    const [next] = momentsAfter(moments, cursor, 1);
-    // A run usually settles at its next heartbeat. If it takes longer than this, the headlines resume.
-    const deadline = moment.time + this.#lookahead.pace().election;
-    const isLastInScene = next === undefined || (scene.frame === UNSETTLED ? next.time > deadline : next.frame > scene.frame);
-    return isLastInScene && this.#lookahead.timeOf(cursor) < deadline ? moment : undefined;
-  }
-
-  /** Moves briskly from a result to its scene. */
-  advanceToScene(scene: ReplayedScene, { now, seconds }: Tick): Reach {
-    const pace = this.#lookahead.pace();
-    const speed = Math.max(pace.heartbeat, RESULT_SPEEDUP * speedAt(pace, 0, 0));
-    return { time: now + speed * seconds, lastFrame: scene.frame };
-  }
-
   announcement(): Announcement | undefined {
     return this.#announcement;
   }
@@ -133,7 +105,7 @@ export class ReplayedScenes {
   advance(announcement: Announcement, { now, seconds }: Tick): Plan {
     const { start } = announcement.scene;
     const commandTime = this.#lookahead.timeOf(start);
-    const narration = narrationBefore(announcement.scene);
+    const narration = narrationOf(announcement);
     const remaining = 1 - announcement.progress;
     const part = seconds / ANNOUNCEMENT_SECONDS;
     announcement.progress += part;
@@ -142,7 +114,6 @@ export class ReplayedScenes {
   }
 }
 
-/** The page says that this scene comes next, and names its commands while they lie ahead. */
-export function narrationBefore(scene: ReplayedScene): Narration {
+export function narrationOf({ scene }: Announcement): Narration {
   return { ...NO_NARRATION, comingScene: { frame: scene.frame, seconds: 0 } };
 }

@@ -16,9 +16,8 @@ export function sceneSourceOf(run: () => NarratedRun, text: () => Catalogue): Sc
       const scenes = commandScenesOf(run());
       const scene = scenes?.after(frame);
       if (scenes === undefined || scene === undefined) return undefined;
-      const statesResult = hasOutcomes(run().setup());
-      const followsResult = scene.position > 0 && statesResult;
-      return { start: scene.start, frame: scenes.stepOf(scene) ?? UNSETTLED, isLast: scene.end === undefined, followsResult, statesResult };
+      const followsResult = scene.position > 0 && hasOutcomes(run().setup());
+      return { start: scene.start, frame: scenes.stepOf(scene) ?? UNSETTLED, isLast: scene.end === undefined, followsResult };
     },
     lettersAt: (frame) => {
       const { headline, outcome } = stepAt(run(), frame).sentences(text());

@@ -93,6 +93,7 @@ test('Play holds at each scene, passes over the idle time, and stops at the last
       "Next: Write x=7 at node 3",
       "A client sends x=7 to node 3",
       "Node 5 appends x=7",
+      "x=7 is committed",
       "x=7 is committed.",
       "Next: Cut off nodes 3 and 4, write x=8 at node 3",
       "Network partition: {3, 4} and {1, 2, 5}",
@@ -107,10 +108,12 @@ test('Play holds at each scene, passes over the idle time, and stops at the last
       "Next: Write x=9 at node 5",
       "A client sends x=9 to node 5",
       "Node 1 appends x=9",
+      "x=9 is committed",
       "x=9 is committed.",
       "Next: Heal the network",
       "The network heals",
       "Node 3 sees term 2 and steps down",
+      "x=8 is discarded",
       "Node 3 has stepped down, and x=8 was discarded.",
       "Next: Crash node 5",
       "The leader, node 5, crashes",
@@ -134,12 +137,7 @@ test.each([
     ],
     'refused',
   ],
-  [
-    'a write while an earlier one still waits',
-    [{ type: 'partition', groups: [[3], [1, 2, 4, 5]] }, write(7), { ...write(8), node: 5 }],
-    'commit',
-  ],
-])('Replay leaves the result of %s to the last scene, although that is not computed yet', async (_, commands, result) => {
+])('Replay holds at the result of %s under its own headline, and then stops at its scene', async (_, commands, result) => {
   const author = await open('#calm-election?step=58');
   for (const command of commands) {
     await runToLastScene(author.session);
@@ -148,8 +146,11 @@ test.each([
   const desk = await open(await author.session.share());
   desk.session.seek(replayStart(desk.session));
   const shown = await playHeadlines(desk, { ownAfter: 0, isByUser: true });
-  expect(desk.session.moments().at(-1).type).toBe(result);
-  expect(shown.map(({ telling }) => telling.moment?.type)).not.toContain(result);
+  const moment = desk.session.moments().at(-1);
+  expect(moment.type).toBe(result);
+  const held = shown.find(({ telling }) => telling.moment?.frame === moment.frame);
+  expect(held.seconds).toBeGreaterThan(1.5);
+  expect([...held.holds]).toContain(moment.frame);
   expect(desk.state()).toMatchObject({ playing: false, cursor: desk.rows().at(-1).step });
 });
 
