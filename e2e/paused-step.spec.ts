@@ -1,4 +1,4 @@
-/** A paused step has one text and one picture: after any sequence of moves, the page equals a fresh page with the same link. */
+/** A paused step has one text and one picture: after any move other than Pause, the page equals a fresh page with the same link. */
 import { Random } from '#raft';
 import { sampleSize } from '#testkit/sample';
 import { ClusterPage } from './support/cluster-page.ts';
@@ -50,11 +50,18 @@ const press =
     }
   };
 
+/** Pause keeps the picture of playback, which `runs/live-use.spec.ts` tests. An event back shows a step again. */
+async function leaveFrozenPicture(cluster: ClusterPage): Promise<void> {
+  await cluster.settled();
+  await cluster.page.keyboard.press(',');
+}
+
 const play: Move = async (cluster) => {
   const from = await cluster.frame();
   await transport(cluster.page).play.click();
   await expect.poll(() => cluster.frame(), { timeout: 30_000 }).toBeGreaterThan(from);
   if (await transport(cluster.page).pause.isVisible()) await transport(cluster.page).pause.click();
+  await leaveFrozenPicture(cluster);
 };
 
 const seek: Move = async (cluster, random) =>
@@ -73,6 +80,7 @@ const command =
     // A command starts playback, unless the run is being stepped through.
     await expect(transport(cluster.page).pause.or(cluster.page.locator('[data-settled="true"]')).first()).toBeVisible();
     await cluster.pause();
+    await leaveFrozenPicture(cluster);
   };
 
 const TIME_MOVES = [play, seek, press('ArrowRight', 6), press('ArrowLeft', 3)];
@@ -86,7 +94,7 @@ const CASES = [
 ];
 
 for (const [seed, { name, address, moves }] of CASES.entries()) {
-  test(`${name}: every pause equals its link in a fresh page`, async ({ page, browser }) => {
+  test(`${name}: every step equals its link in a fresh page`, async ({ page, browser }) => {
     test.slow();
     const [cluster, random] = [new ClusterPage(page), new Random(seed + 1)];
     const context = await browser.newContext({ viewport: page.viewportSize() });
@@ -109,7 +117,7 @@ for (const [seed, { name, address, moves }] of CASES.entries()) {
   });
 }
 
-test('an embed: every pause equals its link in a fresh page', async ({ page, browser }) => {
+test('an embed: every step equals its link in a fresh page', async ({ page, browser }) => {
   const [cluster, random] = [new ClusterPage(page), new Random(9)];
   const context = await browser.newContext({ viewport: page.viewportSize() });
   await page.goto('./?embed#leader-crash?step=40');

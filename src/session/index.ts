@@ -76,5 +76,5 @@ export type { Mark, MarkType } from './run/marks.ts';
 export { trustOwnScripts } from './script-addresses.ts';
 export type { OpenScreen, Screens } from './state/screens.ts';
 export type { ListedBreakpoint, Notice, Opening, OriginalSlide, Selection, SessionState, SlidePlace } from './state/store.ts';
-export { isMoving, SPEED } from './state/store.ts';
+export { isMoving, isNarrating, isPaced, SPEED, showsPlayback } from './state/store.ts';
 export { randomName } from './workers/databases.ts';

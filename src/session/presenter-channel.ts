@@ -30,6 +30,7 @@ export interface SpeakerNews {
   readonly slideState?: 'covered' | 'text' | undefined;
   /** The next slide as JSON, for its picture. */
   readonly preview?: string;
+  readonly isPlaying?: boolean;
   readonly dark: boolean;
   /** Milliseconds since the epoch. */
   readonly since: number;

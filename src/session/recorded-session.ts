@@ -103,6 +103,10 @@ export class RecordedSession implements AnySession {
     this.#player.pause();
   }
 
+  freeze(): void {
+    this.#player.freeze();
+  }
+
   async nextMoment(): Promise<void> {
     const found = await this.#stepper.nextMoment();
     if (found !== undefined) this.seek(found.frame);

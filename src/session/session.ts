@@ -11,7 +11,7 @@ import { type LinkedLesson, openingScenario, runTitleOf, type Scenario, type Sta
 import type { ClusterSetup, Command, Frame, FrameNumber, StopEvents, VirtualTime } from '#sim';
 import type { SessionEdges } from './edges.ts';
 import type { Branch } from './history/branches.ts';
-import { giveCommands } from './history/give-commands.ts';
+import { type CommandContext, giveCommands } from './history/give-commands.ts';
 import { History } from './history/history.ts';
 import { Keeper } from './keep/keeper.ts';
 import { Links, NotFetched } from './keep/links.ts';
@@ -55,6 +55,7 @@ export class Session extends RunQueries {
   readonly bookmarks: Bookmarks = new Bookmarks(this.store, () => this.#publish());
   /** For `Comparison`, and for the session that covers this one. A recorded session has none. */
   readonly parts: SessionParts | undefined;
+  readonly #commandContext: CommandContext;
   readonly #edges: SessionEdges;
   readonly #links: Links;
   readonly #programs = new UserPrograms();
@@ -104,6 +105,7 @@ export class Session extends RunQueries {
     this.#opener = new Opener({ ...opening, change: (task) => this.#change(task) });
     const startup = new Startup({ ...opening, opener: this.#opener, ownsRun });
     this.parts = { run, player, stepper: this.#stepper, history: this.#history, queue, scheduler, loadProgram, publish };
+    this.#commandContext = { run, player, stepper: this.#stepper, history: this.#history, store, publish };
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
@@ -141,6 +143,13 @@ export class Session extends RunQueries {
     if (!playing && lookingFor === null) return;
     this.#player.pause();
     this.#keeper.flush();
+  }
+
+  /** The user's Pause. The picture and its words stay as they are, and the run stays paused after a command. */
+  freeze(): void {
+    const wasPlaying = this.store.getState().playing;
+    this.#player.freeze();
+    if (wasPlaying) this.#keeper.flush();
   }
 
   /** To the next moment worth telling; where none is to come by itself, a notice says so and nothing has changed. */
@@ -185,14 +194,15 @@ export class Session extends RunQueries {
     return this.#stepper.stepToKeyEvent(direction);
   }
 
-  /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
+  /** Pauses at the nearest existing frame, as the user's own move. The run then stays paused after a command. */
   seek(number: FrameNumber): void {
     this.#player.seek(number);
+    update(this.store, { isStepping: true });
   }
 
   /** Run to here: that frame; the events that are missing are made. */
   async runTo(number: FrameNumber): Promise<void> {
-    if (number <= this.run.head()) return this.seek(number);
+    if (number <= this.run.head()) return this.#player.seek(number);
     // A pending open may put the playhead beyond the frame. The search must end then too.
     const happens: StopCondition['happens'] = (_previous, frame) => frame.number >= number;
     return this.#stepper.runUntil({ name: 'frame', happens, within: Number.POSITIVE_INFINITY });
@@ -220,23 +230,9 @@ export class Session extends RunQueries {
   async tryAct(command: Command, ...others: readonly Command[]): Promise<boolean> {
     let isGiven = false;
     await this.#change(async () => {
-      await this.#player.partner?.update();
-      const cursor = this.#player.cursor();
-      const context = { run: this.run, player: this.#player, history: this.#history, store: this.store, publish: () => this.#publish() };
-      isGiven = await giveCommands(context, [command, ...others]);
-      if (!isGiven) return;
-      this.#player.endReplay();
-      await this.#stepper.finishManualCommand();
-      if (command.type === 'request') this.#followRequest(this.run.inRegion(command).region ?? 1);
-      this.#player.show(this.run.head(), this.run.frames().last().time, this.store.getState().isStepping ? cursor : null);
-      this.run.goLive();
+      isGiven = await giveCommands(this.#commandContext, [command, ...others]);
     });
     return isGiven;
-  }
-
-  #followRequest(region: number): void {
-    if (this.store.getState().chosenRegion === null) this.run.look(region);
-    else this.chooseRegion(region);
   }
 
   /** Repeats the run's commands on a changed cluster, and opens the result at the same point. Undo goes back. */
@@ -265,8 +261,10 @@ export class Session extends RunQueries {
     return this.#change(() => (isRecorded(this.scenario()) ? stop(this.store, 'recorded-run') : this.#history.fork()));
   }
 
+  /** Undo and Redo pause playback. */
   undo(): Promise<void> {
     return this.#change(async () => {
+      this.pause();
       // A compared branch must have the latest command before its revision is stored.
       await this.#player.partner?.update();
       await (!this.#history.canUndo() && this.#ownRun.isReachedByUndo() ? this.#ownRun.restore() : this.#history.undo());
@@ -381,6 +379,7 @@ export class Session extends RunQueries {
   }
 
   chooseSubstep(frame: FrameNumber, at: number): void {
+    this.#player.thaw();
     this.store.setState({ substep: { frame, at } });
     this.#keep();
   }

@@ -265,7 +265,7 @@ export class Comparison {
   #end(): void {
     this.#current = undefined;
     this.#first.player.partner = undefined;
-    this.#first.player.restsAt = 0;
+    this.#first.player.thaw();
     this.store.setState({ runs: undefined });
   }
 
@@ -333,6 +333,7 @@ export class Comparison {
     player.partner = {
       step: (direction, to) => this.#move((now) => this.#adjacent(now, direction, to), true),
       pace: (wanted, isCalm, seconds) => this.#fresh()?.playhead.pace(wanted, isCalm, seconds) ?? player.now(),
+      isLeading: () => this.destination() !== undefined,
       lead: (seconds) => this.#fresh()?.playhead.lead(seconds),
       follow: () => this.#fresh()?.playhead.follow(),
       position: () => this.#secondPosition(),
@@ -398,9 +399,8 @@ export class Comparison {
       return this.#untilBreakpoint(playhead, this.adjacentScene(direction)?.frames);
     }
     let next = await playhead.adjacent(direction, to, false);
-    if (to === 'stop' && next !== undefined && playhead.isIdleRound(next)) {
-      const outcome = direction === 1 ? await this.#reachOutcome(current) : (this.outcome() ?? shown);
-      const isOutcomeAhead = outcome[0] + outcome[1] > Math.min(shown[0] + shown[1], next[0] + next[1]);
+    if (to === 'stop' && direction === 1 && next !== undefined && playhead.isIdleRound(next)) {
+      const isOutcomeAhead = distance(await this.#reachOutcome(current)) > 0;
       if (isOutcomeAhead || playhead.hasSubjectAhead()) next = await playhead.adjacent(direction, to, true);
     }
     const candidates = [next, this.difference()?.frames, this.outcome()].filter((each) => each !== undefined);

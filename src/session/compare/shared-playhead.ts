@@ -120,7 +120,7 @@ export class SharedPlayhead {
     const delay = this.#alignment.delayAt(0, first);
     const time = this.#runs[1].frames().at(second).time - (delay ?? 0);
     // A new command must come after the second run's event.
-    if (delay !== undefined && time > this.#runs[0].frames().at(first).time) player.restsAt = time + 1;
+    if (delay !== undefined && time > this.#runs[0].frames().at(first).time) player.restsAt = Math.max(player.restsAt, time + 1);
     this.#followed = { cursor: first, now: player.now(), playing: false };
     this.#showSecond(second, steppedFrom);
     const versusStep = second === this.#usualPair(first)[1] ? null : second;
@@ -135,15 +135,17 @@ export class SharedPlayhead {
   }
 
   #showSecond(cursor: FrameNumber, steppedFrom: FrameNumber | null): void {
-    const { playing, byMeaning, tempo, speed, isStepping, access, view } = this.#stores[0].getState();
+    const { playing, isFrozen, byMeaning, tempo, speed, goalSpeed, isStepping, access, view } = this.#stores[0].getState();
     update(this.#stores[1], {
       cursor,
       head: this.#runs[1].head(),
       steppedFrom,
       playing,
+      isFrozen,
       byMeaning,
       tempo,
       speed,
+      goalSpeed,
       isStepping,
       access,
       view,
@@ -159,7 +161,9 @@ export class SharedPlayhead {
     const before = this.#followed;
     if (before.playing && !playing) this.#transition = undefined;
     if (this.#transition?.isOver()) return this.show(this.#transition.destination.frames);
-    if (playing) return this.#play(!before.playing || cursor < before.cursor);
+    // The second store still says whether playback was frozen. If it was, its headline goes on.
+    const isStart = !before.playing && !this.#stores[1].getState().isFrozen;
+    if (playing) return this.#play(isStart || cursor < before.cursor);
     if (cursor === before.cursor && !before.playing && player.now() === before.now)
       return this.#showSecond(shown, this.#stores[1].getState().steppedFrom);
     const lacksHarm = (): boolean => this.#harm?.[0] === cursor && this.#runs[1].head() < this.#harm[1];
@@ -203,13 +207,13 @@ export class SharedPlayhead {
 
   /**
    * Returns the adjacent position at which either run has a stop or an event; undefined if there is none. `skipsRounds`: something lies
-   * ahead, so repeated rounds of heartbeats are no stops.
+   * ahead, so a step forwards passes repeated rounds of heartbeats.
    */
   async adjacent(direction: 1 | -1, to: 'stop' | 'event', skipsRounds: boolean): Promise<Pair<FrameNumber> | undefined> {
     const shown = this.frames();
     const candidates: Pair<FrameNumber>[] = [];
     for (const side of SIDES) {
-      const frame = direction === 1 ? await this.#after(side, to, skipsRounds) : this.#before(side, to, skipsRounds);
+      const frame = direction === 1 ? await this.#after(side, to, skipsRounds) : this.#before(side, to);
       if (frame !== undefined) candidates.push(await this.pairAt(side, frame));
     }
     const distance = ([first, second]: Pair<FrameNumber>): number => direction * (first + second - shown[0] - shown[1]);
@@ -244,11 +248,11 @@ export class SharedPlayhead {
   }
 
   /** A run that is behind the playhead can stop at the very frame that it shows. */
-  #before(side: Side, to: 'stop' | 'event', skipsRounds: boolean): FrameNumber | undefined {
+  #before(side: Side, to: 'stop' | 'event'): FrameNumber | undefined {
     const shown = this.frames();
     const isBehind = this.#alignment.pairAt(side, shown[side])[otherSide(side)] < shown[otherSide(side)];
     const after = shown[side] + (isBehind ? 1 : 0);
     if (after === 0) return undefined;
-    return to === 'event' ? after - 1 : this.#stops(side).before(after, skipsRounds);
+    return to === 'event' ? after - 1 : this.#stops(side).before(after);
   }
 }

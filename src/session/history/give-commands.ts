@@ -2,6 +2,7 @@
 import { framesOfActs } from '#scenario';
 import { type Command, deliverableFlights } from '#sim';
 import type { Player } from '../playback/player.ts';
+import type { Stepper } from '../playback/stepper.ts';
 import { refusalOf } from '../run/act-limits.ts';
 import { actsUpTo } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
@@ -11,6 +12,7 @@ import type { History } from './history.ts';
 export interface CommandContext {
   readonly run: RegionRun;
   readonly player: Player;
+  readonly stepper: Stepper;
   readonly history: History;
   readonly store: SessionStore;
   /** Publishes the position to the store, the address bar and the saved state. */
@@ -18,10 +20,33 @@ export interface CommandContext {
 }
 
 /**
- * Gives the commands right after the frame shown. Returns false, with the run unchanged, if one is refused or the rebuild is cancelled.
- * Call it from the task queue.
+ * Gives the commands right after the frame shown, and moves the playhead to them. Returns false, with the run unchanged, if one is refused
+ * or the rebuild is cancelled. Call it from the task queue.
  */
-export async function giveCommands(context: CommandContext, wanted: readonly [Command, ...Command[]]): Promise<boolean> {
+export async function giveCommands(context: CommandContext, commands: readonly [Command, ...Command[]]): Promise<boolean> {
+  const { run, player, stepper, store } = context;
+  await player.partner?.update();
+  const cursor = player.cursor();
+  if (!(await addToRun(context, commands))) return false;
+  player.endReplay();
+  await stepper.finishManualCommand();
+  const [first] = commands;
+  if (first.type === 'request') showRegionOfRequest(context, run.inRegion(first).region ?? 1);
+  player.show(run.head(), run.frames().last().time, store.getState().isStepping ? cursor : null);
+  run.goLive();
+  return true;
+}
+
+function showRegionOfRequest({ run, store, publish }: CommandContext, region: number): void {
+  const { chosenRegion } = store.getState();
+  if (chosenRegion === null) run.look(region);
+  else if (chosenRegion !== region) {
+    store.setState({ chosenRegion: region });
+    publish();
+  }
+}
+
+async function addToRun(context: CommandContext, wanted: readonly Command[]): Promise<boolean> {
   const { run, player, history, store, publish } = context;
   const commands = wanted.map((command) => run.inRegion(command));
   const refusal = refusalOf(run.scenario(), player.cursor(), commands);

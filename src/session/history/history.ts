@@ -145,11 +145,16 @@ export class History {
   }
 
   undo(): Promise<void> {
-    return this.#travel(undo(this.#revisions, this.current()));
+    return this.#travel(undo(this.#revisions, this.current()), () => this.#pause());
   }
 
   redo(): Promise<void> {
-    return this.#travel(redo(this.#revisions, this.current()));
+    return this.#travel(redo(this.#revisions, this.current()), () => this.#pause());
+  }
+
+  /** Pauses on arrival, because a command just before Undo may start playback while the earlier run is being rebuilt. */
+  #pause(): void {
+    update(this.#store, { playing: false });
   }
 
   /** Shows another future as it was left; this one becomes a branch, and undo comes back to it. An open comparison stays. */

@@ -15,6 +15,8 @@ export interface Partner {
    * announce.
    */
   pace(wanted: VirtualTime, isCalm: boolean, seconds: number): VirtualTime;
+  /** Returns true while the partner sets the pace itself. */
+  isLeading(): boolean;
   /** While the partner sets the pace itself, returns how far playback may go in this animation frame. */
   lead(seconds: number): VirtualTime | undefined;
   /** Brings the second run to the playhead. It is called in every animation frame of playback. */

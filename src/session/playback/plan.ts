@@ -24,6 +24,8 @@ export interface StartOptions {
   readonly isByUser?: boolean;
   /** Playback pauses at the next scene of the user's commands. An author's scene has a known frame, which is given as `until` instead. */
   readonly stopsAtScene?: boolean;
+  /** The constant speed on the way to `until`, in virtual microseconds per second at normal tempo. The user's setting stays as it is. */
+  readonly speed?: number;
 }
 
 /** Converts the arguments of `Session.play`. */

@@ -10,7 +10,7 @@ import { writeBreakpoint } from '#scenario';
 import type { FrameNumber, RegionScene, VirtualTime } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Animate } from '../state/scheduler.ts';
-import { type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
+import { isNarrating, isPaced, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import type { PacedScenes, Pacer } from './pacer.ts';
@@ -18,6 +18,7 @@ import type { Partner } from './partner.ts';
 import { goalOf, NO_LIMIT, type Plan, type StartOptions } from './plan.ts';
 import { advance, clampSpeed, secondsOfTick } from './playhead.ts';
 import { publishNarration } from './publish-narration.ts';
+import { NOTICE_SECONDS } from './reading-time.ts';
 import { violationNotice } from './stop-condition.ts';
 
 /** Playback computes at most this many events in one task, so that the other tasks in the queue get their turn. */
@@ -55,7 +56,8 @@ export interface PlayerContext {
  *
  * Invariants:
  * - The playhead never passes an event that the nodes have not handled yet. If they are slow, virtual time waits for them.
- * - While paused, the playhead's time depends on the frame and not on how the user reached it, so a step looks the same as a link to it.
+ * - After any move other than the user's Pause, the paused playhead's time depends only on its frame, so a step looks like a link to it.
+ * - The store's `isFrozen` is true only from the user's Pause until the next move.
  * - Playback has at most one task in the queue that computes events, and `#wantedTime` is set exactly while it has.
  */
 export class Player {
@@ -68,6 +70,8 @@ export class Player {
 
   /** The playhead during playback. */
   #now: VirtualTime = 0;
+  /** The playhead at the latest animation frame. */
+  #drawnTime: VirtualTime = 0;
   /** The store's `cursor` lags behind this one until the position is published. */
   #cursor: FrameNumber = 0;
   /** The `lastFrame` of the latest plan. It also applies between animation frames, when a node's reply moves the playhead. */
@@ -78,10 +82,12 @@ export class Player {
   #unpublishedTicks = 0;
   /** Counts the moves that the user has asked for. */
   #moveCount = 0;
+  /** The real seconds of playback since the playhead was last put on a frame, as it is by a command. */
+  #playedSeconds = 0;
 
   /** The second run of a comparison, if there is one. */
   partner: Partner | undefined;
-  /** In a comparison, the paused playhead can rest after its frame, at an event of the second run. Every move resets this time to 0. */
+  /** The paused playhead can rest after its frame: where the user paused, or at an event of a second run. Every move resets this to 0. */
   restsAt: VirtualTime = 0;
 
   constructor({ run, pacer, store, queue, breakpoints, publish }: PlayerContext) {
@@ -122,15 +128,17 @@ export class Player {
   play(until?: FrameNumber, options: StartOptions = {}): void {
     this.interrupt();
     const wasPaused = !this.#isPlaying();
-    if (wasPaused) {
-      this.#now = this.#pausedTime();
-      this.restsAt = 0;
-      this.#pacer.resume(this.cursor(), this.#now, options.isByUser === true);
-    }
+    // A frozen headline goes on where it was paused.
+    const startsAnew = wasPaused && !this.#store.getState().isFrozen;
+    if (wasPaused) this.#now = this.#pausedTime();
+    this.#drawnTime = this.#now;
+    this.restsAt = 0;
+    if (startsAnew) this.#pacer.resume(this.cursor(), this.#now, options.isByUser === true);
     this.#pacer.setGoal(goalOf(until, options), this.cursor(), this.#now);
-    if (wasPaused) publishNarration(this.#store, this.#pacer.arrive(this.cursor()));
+    if (startsAnew) publishNarration(this.#store, this.#pacer.arrive(this.cursor()));
+    const goalSpeed = options.speed === undefined ? null : clampSpeed(options.speed);
     // This starts the animation loop, through the subscription in `animateBy`.
-    this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
+    this.#store.setState({ playing: true, isFrozen: false, goalSpeed, notice: null, steppedFrom: null, isStepping: false });
     // The nodes move to their workers in the background.
     void this.#queue.enqueue(() => this.#run.goLive());
   }
@@ -142,17 +150,44 @@ export class Player {
     this.#publish();
   }
 
+  /** The user's Pause. Like `pause`, but the playhead keeps its time between two events, and playback's headline stays. */
+  freeze(): void {
+    const state = this.#store.getState();
+    if (!state.playing && state.lookingFor === null) return update(this.#store, { isStepping: true });
+    this.interrupt();
+    if (state.playing) this.#restAtPicture(state.cursor);
+    const isFrozen = isNarrating(state) && this.partner?.isLeading() !== true;
+    this.#store.setState({ playing: false, isFrozen, isStepping: true });
+    this.#publish();
+  }
+
+  /** Between two animation frames, the playhead can get ahead of the picture. It returns, so that no message vanishes at a pause. */
+  #restAtPicture(drawnCursor: FrameNumber): void {
+    const frames = this.#run.frames();
+    this.#cursor = Math.min(this.cursor(), drawnCursor);
+    const nextFrameTime = this.isAtHead() ? this.#run.horizon() : frames.at(this.#cursor + 1).time;
+    this.restsAt = Math.min(this.#drawnTime, this.#now, nextFrameTime);
+  }
+
+  /** Returns a playhead that rests between two events to its frame, so that the page shows the step itself. */
+  thaw(): void {
+    this.restsAt = 0;
+    update(this.#store, { isFrozen: false });
+  }
+
   /** Pauses at an existing frame, or at the nearest one. `steppedFrom` is the previous frame if the move is a step by hand. */
   seek(number: FrameNumber, steppedFrom: FrameNumber | null = null): void {
     this.interrupt();
-    this.#store.setState({ playing: false });
     const frame = this.#run.frames().at(Math.floor(number));
+    // The notice about replaced commands belongs to the step of the command.
+    this.#store.setState(frame.number === this.cursor() ? { playing: false } : { playing: false, replacedCommands: 0 });
     this.show(frame.number, frame.time, steppedFrom);
   }
 
   /** Puts the playhead on a frame without pausing. Playback continues from `now`, if that is later than the frame. */
   show(cursor: FrameNumber, now: VirtualTime, steppedFrom: FrameNumber | null = null): void {
-    this.restsAt = 0;
+    this.thaw();
+    this.#playedSeconds = 0;
     update(this.#store, steppedFrom === null ? { steppedFrom } : { steppedFrom, isStepping: true });
     const frame = this.#run.frames().at(cursor);
     this.#cursor = frame.number;
@@ -188,6 +223,7 @@ export class Player {
   /** Call it when the run's commands have changed. The scene or frame to which playback was going belonged to the earlier run. */
   dropDestination(): void {
     this.#pacer.dropDestination(this.cursor(), this.#now);
+    update(this.#store, { goalSpeed: null });
   }
 
   /**
@@ -229,8 +265,11 @@ export class Player {
     // The store's released name for the narration is `telling`.
     const { status, telling: earlierNarration } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
+    this.#playedSeconds += secondsOfTick(realMillis);
+    if (this.#playedSeconds >= NOTICE_SECONDS) update(this.#store, { replacedCommands: 0 });
     const { time, plan } = this.#planTick(realMillis);
     this.#moveTo(time);
+    this.#drawnTime = this.#now;
     if (plan !== undefined) {
       publishNarration(this.#store, this.#pacer.arrive(this.#cursor, plan));
       if (this.#pacer.hasReachedConclusion()) update(this.#store, { playing: false });
@@ -253,9 +292,8 @@ export class Player {
       this.#plannedLastFrame = NO_LIMIT;
       return { time: storyTime };
     }
-    // `byMeaning` is the store's released name for Auto speed.
-    const isAutoSpeed = state.byMeaning;
-    if (!isAutoSpeed) return { time: advance(this.#now, realMillis, state.speed) };
+    if (state.goalSpeed !== null) return { time: this.#now + state.goalSpeed * seconds };
+    if (!isPaced(state)) return { time: advance(this.#now, realMillis, state.speed) };
     const plan = this.#pacer.advance(this.cursor(), this.#now, seconds, state);
     this.#plannedLastFrame = plan.lastFrame;
     return { time: this.partner?.pace(plan.time, plan.narration.calm, seconds) ?? plan.time, plan };
@@ -279,7 +317,7 @@ export class Player {
 
   /** The frame of a command's scene may have become known since the plan was made, and the playhead must not pass it either. */
   #lastFrameAtAutoSpeed(): FrameNumber {
-    if (!this.#store.getState().byMeaning) return NO_LIMIT;
+    if (!isPaced(this.#store.getState())) return NO_LIMIT;
     return Math.min(this.#plannedLastFrame, this.#pacer.replayedSceneFrame(this.cursor()));
   }
 

@@ -22,3 +22,6 @@ export function readingSeconds(moment: Moment | null, { headlineLetters = 0, sen
 export function sceneSeconds(letters: number): number {
   return 2 * READING.start + letters / READING.rate;
 }
+
+/** The seconds of playback for which the notice about replaced commands stays. It is as long as the longest headline. */
+export const NOTICE_SECONDS: number = READING.most;

@@ -276,7 +276,8 @@ export class Stepper {
   /** Returns the region that the step is about. Playback changes the region only when it has passed a scene since the frame `since`. */
   followedRegion(since: FrameNumber): number | undefined {
     const cursor = this.#player.cursor();
-    if (!this.#store.getState().playing) return this.#eventsOfAllRegions()?.regionAt(cursor, this.#scenes);
+    const { playing, isFrozen } = this.#store.getState();
+    if (!playing && !isFrozen) return this.#eventsOfAllRegions()?.regionAt(cursor, this.#scenes);
     const scene = this.#scenes.findLast(({ frame }) => frame > since && frame <= cursor);
     return scene && (scene.region ?? 1);
   }

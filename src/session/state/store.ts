@@ -72,8 +72,10 @@ export interface SessionState {
   readonly playing: boolean;
   /** The frame that the last move started from, if that move was a step by hand; otherwise null. */
   readonly steppedFrom: FrameNumber | null;
-  /** True from a step by hand until playback starts or another run opens. */
+  /** The user has paused the run, or has moved through it by hand. It stays true until playback starts or another run opens. */
   readonly isStepping: boolean;
+  /** The user has paused playback while it told its headlines, so its words and marks stay until the playhead moves. */
+  readonly isFrozen: boolean;
   /** The name of what is being looked for at the live end; null = nothing. */
   readonly lookingFor: string | null;
   /** Playback slows down near moments (playback/pacer.ts); otherwise its speed is constant. */
@@ -88,6 +90,8 @@ export interface SessionState {
   readonly opening: Opening | null;
   /** At constant speed: virtual microseconds shown in one real second; 10_000 = "1 s shows 10 ms". */
   readonly speed: number;
+  /** The constant speed of a transition to a given frame, which replaces the user's setting; null for any other playback. */
+  readonly goalSpeed: number | null;
   /** What there is to say of the moment shown. */
   readonly telling: Narration;
   readonly selection: Selection | null;
@@ -107,7 +111,7 @@ export interface SessionState {
   readonly isOwnRunSetAside: boolean;
   /** The user has changed this run since it was opened, and no other run after it. */
   readonly isChanged: boolean;
-  /** How many later commands the latest command has replaced. The next undo restores them; any other undo step resets the count. */
+  /** How many later commands the latest command has replaced, while the notice about them is shown. The next undo restores them. */
   readonly replacedCommands: number;
   /** The first of them, unless only a compared branch had it. */
   readonly firstReplaced: ReplacedCommand | undefined;
@@ -153,11 +157,13 @@ export function createSessionStore(): SessionStore {
     playing: false,
     steppedFrom: null,
     isStepping: false,
+    isFrozen: false,
     lookingFor: null,
     byMeaning: false,
     tempo: 1,
     opening: null,
     speed: SPEED.initial,
+    goalSpeed: null,
     telling: NO_NARRATION,
     selection: null,
     region: 1,
@@ -216,7 +222,22 @@ export function stopAtQuietEnd(store: StoreApi<SessionState>, last: Frame): void
   else update(store, { playing: false });
 }
 
+/** True during playback at Auto speed, and while the user's Pause has frozen it. `telling` then says what the page shows. */
+export function isPaced({ playing, isFrozen, byMeaning, goalSpeed }: SessionState): boolean {
+  return (playing || isFrozen) && byMeaning && goalSpeed === null;
+}
+
+/** True if playback's headline, and not the step, decides the words. A scene that is being read has its own words. */
+export function isNarrating(state: SessionState): boolean {
+  return isPaced(state) && state.telling.scene === null;
+}
+
 /** True during playback, except while a scene is being read. Such a scene is drawn exactly as if the run were paused there. */
-export function isMoving({ playing, byMeaning, telling }: SessionState): boolean {
-  return playing && !(byMeaning && telling.scene !== null);
+export function isMoving(state: SessionState): boolean {
+  return state.playing && !(isPaced(state) && state.telling.scene !== null);
+}
+
+/** True if the picture has the marks and labels of playback instead of those of a step. A frozen picture has them without moving. */
+export function showsPlayback(state: SessionState): boolean {
+  return isMoving(state) || isNarrating(state);
 }

@@ -15,7 +15,7 @@ function contextOf(session, node, allows = () => true) {
     frame: session.frame(state.cursor),
     node,
     allows,
-    page: { isGradedLessonOpen: () => false, canSkipToOutcome: () => true },
+    page: { isGradedLessonOpen: () => false, canSkipToOutcome: () => true, perform: (_, command) => session.act(command) },
   };
 }
 

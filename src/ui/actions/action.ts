@@ -5,7 +5,6 @@ import type { Command, Frame } from '#sim';
 import type { Catalogue } from '#view/text';
 import type { Chord } from './keys/chord.ts';
 import type * as pageControls from './page-controls.ts';
-import { perform } from './perform.ts';
 
 /** The input of an action's condition and effect. */
 export interface ActionContext {
@@ -85,5 +84,5 @@ export function runAction(action: Action, context: ActionContext): void {
   if (!isEnabled(action, context)) return;
   if (!('command' in action)) return void action.run(context);
   const command = action.command(context);
-  if (command !== undefined) void perform(context.session, command);
+  if (command !== undefined) void context.page.perform(context.session, command);
 }

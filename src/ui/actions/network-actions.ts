@@ -115,7 +115,7 @@ function onMessage(make: (flight: Flight, frame: Frame) => Command | undefined):
 
 /** Selects the next message in the order sent, and pauses so that the user can act on it. */
 function selectMessage({ session, state: { selection }, frame: { flights } }: ActionContext, by: 1 | -1): void {
-  session.pause();
+  session.freeze();
   const current = selection?.type === 'message' ? flights.findIndex(({ id }) => id === selection.message) : by > 0 ? -1 : 0;
   const next = flights[(current + by + flights.length) % flights.length];
   if (next !== undefined) session.select({ type: 'message', message: next.id });

@@ -1,6 +1,7 @@
 /** Gives a user's command so that its result is seen. */
 import type { Session } from '#session';
 import { type Command, type Frame, nodeOf } from '#sim';
+import { giveCommand } from '../state/allowed-commands.ts';
 import { clearPicks } from '../state/picks.ts';
 
 /**
@@ -8,8 +9,8 @@ import { clearPicks } from '../state/picks.ts';
  * A membership change clears the ticked nodes, which the next change would otherwise include.
  */
 export async function perform(session: Session, command: Command): Promise<void> {
-  await session.act(command);
-  const { cursor, playing } = session.store.getState();
+  if (!(await giveCommand(session, command))) return;
+  const { cursor, playing, replacedCommands } = session.store.getState();
   const { event, flights, nodes, manual } = session.frame(cursor);
   if (command.type === 'conf-change') clearPicks(session);
   if (command.type !== 'deliver' || event.type !== 'command' || manual !== undefined || playing) return;
@@ -18,4 +19,6 @@ export async function perform(session: Session, command: Command): Promise<void>
   if (receiver?.health !== 'up' || receiver.paused) return;
   const isDelivery = (frame: Frame): boolean => frame.event.type === 'deliver' && frame.event.flight.id === command.message;
   await session.runUntil({ name: 'delivery', happens: (_previous, frame) => isDelivery(frame) });
+  // This move belongs to the command, so the notice about the commands that it has replaced stays.
+  session.store.setState({ replacedCommands });
 }

@@ -7,7 +7,7 @@ import { addBreakpointHere, toggleBookmark } from './time/marking.ts';
 import { nearestSpeed, SPEEDS, TEMPOS } from './time/speeds.ts';
 
 export const TIME_ACTIONS = {
-  play: { inRecording: 'works', label: ({ actions }) => actions.play, key: 'Space', run: togglePlay },
+  play: { inRecording: 'works', label: ({ actions }) => actions.play, key: 'Space', run: ({ session, page }) => page.playOrPause(session) },
   next: {
     inRecording: 'works',
     label: ({ actions }) => actions.next,
@@ -107,12 +107,6 @@ function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext)
       draftHistory.current === null ? state[direction === 'undo' ? 'canUndo' : 'canRedo'] : draftHistory.current[direction] !== undefined,
     run: ({ session }) => (draftHistory.current === null ? session[direction]() : draftHistory.current[direction]?.()),
   };
-}
-
-/** The same key also stops a search. */
-function togglePlay({ session, page, state: { playing, lookingFor } }: ActionContext): void {
-  if (playing || lookingFor !== null) page.pauseAtHeadline(session);
-  else page.playOn(session);
 }
 
 function step(kind: StepKind | 'chosen', direction: 'forward' | 'back'): (context: ActionContext) => void {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { branchVersus, PRESETS, runScenario } from '#scenario';
-import { leaderOf } from '#sim';
+import { leaderOf, Stops } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { randomRun } from '#testkit/scenario/transfer/random-run';
@@ -148,12 +148,17 @@ describe('each side is the run that its scenario makes alone', () => {
         return visited;
       };
       fc.pre(end[0] + end[1] < 900);
-      for (const visited of [await stepThrough(-1, [0, 0]), await stepThrough(1, end)]) {
+      // Backwards, each run by itself skips the elections that keep failing.
+      const stopsOf = (events, last, direction) => {
+        if (direction === 1) return events.frames().filter((frame) => frame <= last);
+        const stops = [last];
+        while (stops.at(-1) > 0) stops.push(new Stops(events, []).before(stops.at(-1)));
+        return stops.filter((frame) => events.frames().includes(frame));
+      };
+      for (const direction of [-1, 1]) {
+        const visited = await stepThrough(direction, direction === 1 ? end : [0, 0]);
         const missed = comparison.sessions.map((each, side) =>
-          each
-            .keyEvents()
-            .frames()
-            .filter((frame) => frame <= end[side] && !visited.some((pair) => pair[side] === frame)),
+          stopsOf(each.keyEvents(), end[side], direction).filter((frame) => !visited.some((pair) => pair[side] === frame)),
         );
         expect(missed).toEqual([[], []]);
       }

@@ -1,7 +1,7 @@
 /** A story plays from one scene to the next. */
 import { expect, test } from 'vitest';
 import { ADDRESSABLE_RULES, ruleAddress, scenesOfRule } from '#scenario';
-import { playOn } from '../actions/time/story.ts';
+import { playOn } from '../actions/time/play.ts';
 import { cursorOf } from '../state/comparison.ts';
 import { openCompared } from './comparison.testkit.ts';
 

@@ -7,15 +7,17 @@ interface SlideTitleProps {
   readonly text: string;
   readonly as?: 'h2' | 'p';
   readonly isViolation?: boolean;
+  /** The title only says what comes next, so it is muted. */
+  readonly isPassing?: boolean;
   /** The text with its markup, if it has any. */
   readonly children?: ReactNode;
 }
 
 /** A title that is too long for one line shrinks before it wraps. */
-export function SlideTitle({ text, as: Element = 'h2', isViolation, children = text }: SlideTitleProps): ReactNode {
+export function SlideTitle({ text, as: Element = 'h2', isViolation, isPassing, children = text }: SlideTitleProps): ReactNode {
   const style = { '--ems': Math.max(1, textWidth(text, 1)) } as CSSProperties;
   return (
-    <Element className={styles.title} style={style} data-violation={isViolation}>
+    <Element className={styles.title} style={style} data-violation={isViolation} data-passing={isPassing}>
       {children}
     </Element>
   );

@@ -1,7 +1,7 @@
 /** Lessons: opening and leaving one, playing its steps on the stage, and the progress of the learner. */
 
 export { withWholeAssignments } from '../controls/whole-assignments.ts';
-export { openLessonRun, playTo, useLessonPace } from '../course/lesson/course-run.ts';
+export { openLessonRun, playTo } from '../course/lesson/course-run.ts';
 export { useLectureRun, usePartRun } from '../course/lesson/lecture-run.ts';
 export { useLessonOnStage } from '../course/lesson/lesson-scene.ts';
 export { openLessonSource } from '../course/lesson/open-source.ts';

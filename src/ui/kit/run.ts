@@ -1,12 +1,13 @@
 /** The open run: its scenario and scenes, stepping, giving commands, and opening another run. */
 
+export { playOn, playOrPause } from '../actions/time/play.ts';
 export { adjacentOwnScene, runToLastScene, runToScene, stopAtOwnScenes } from '../actions/time/scenes.ts';
-export { pauseAtHeadline, stepOnce } from '../actions/time/step.ts';
-export { playOn, turnStory } from '../actions/time/story.ts';
+export { stepOnce } from '../actions/time/step.ts';
+export { turnStory } from '../actions/time/story.ts';
 export { currentRun, framesOf, openRun } from '../files/current.ts';
 export { useRunTitle } from '../files/use-run-title.ts';
 export { useScenario } from '../files/use-scenario.ts';
-export { giveAndPlay, giveCommand } from '../state/allowed-commands.ts';
+export { giveCommand } from '../state/allowed-commands.ts';
 export { useCauseFlight } from '../state/cause-flight.ts';
 export { replayStart, useScenePlace } from '../state/own-scenes.ts';
 export { beatsKnown, onPresetBeats, roadNow } from '../state/preset-beats.ts';

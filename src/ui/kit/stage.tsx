@@ -8,7 +8,7 @@ import type { SlideLayout } from '../state/stage-scene.ts';
 export { ComparedWords } from '../compare/comparison-parts.tsx';
 export { OutcomeBlock } from '../playback/narration/outcome/outcome-block.tsx';
 export { RemedyButton } from '../playback/narration/outcome/remedy-button.tsx';
-export { useNarration } from '../playback/narration/use-narration.ts';
+export { useIsOnTheWay, useNarration } from '../playback/narration/use-narration.ts';
 export { ViewSwitch } from '../stage/views/view-switch.tsx';
 export { storyOf, useComparison, useIsStoryLoading } from '../state/comparison.ts';
 

@@ -1,7 +1,7 @@
 /** Keeps the published scenes up to date while the stage is shown. */
 
 import { useLayoutEffect } from 'react';
-import { isMoving } from '#session';
+import { showsPlayback } from '#session';
 import type { Point } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { isFirstVisit } from '../state/first-visit.ts';
@@ -36,7 +36,7 @@ export function SceneLoader() {
     const isComplete = tells === Number.MAX_SAFE_INTEGER || (ownAfter === undefined && bookmarks.some(({ note }) => note));
     session.setPlay({ notedScenes: hasOwnNarration ? [] : notedScenes(beats, isComplete) });
   }, [session, key, hasOwnNarration]);
-  const points = useSessionState((state) => (isMoving(state) ? undefined : beats.find(({ frame }) => frame === state.cursor)?.points));
+  const points = useSessionState((state) => (showsPlayback(state) ? undefined : beats.find(({ frame }) => frame === state.cursor)?.points));
   return !isLesson && points !== undefined ? <PointedParts points={points} /> : null;
 }
 

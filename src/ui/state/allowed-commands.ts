@@ -3,6 +3,7 @@
 import type { Session } from '#session';
 import { type ClusterSetup, type Command, hasManualMode, hasScope, hasSteadyClient, isFigure2Command, isRaftexampleCommand } from '#sim';
 import { useSessionState, useSetup } from '../session-context.tsx';
+import { isOnLessonScript, playAfterCommand } from './play-after-command.ts';
 import { type ChallengeRule, stageScene, useChallengeRule } from './stage-scene.ts';
 
 /** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
@@ -28,18 +29,18 @@ export function useIsForbidden(): (command: Command | undefined) => boolean {
   return (command) => rule !== null && command !== undefined && !rule(command);
 }
 
-/** Gives commands as one step, or shows a notice if one is not allowed. Resolves to whether they were given. */
-export async function giveCommand(session: Session, command: Command, ...others: readonly Command[]): Promise<boolean> {
-  const areAllowed = [command, ...others].every((each) => isAllowed(each, session.setup(), stageScene.get(session).challengeRule));
-  if (areAllowed) return session.tryAct(command, ...others);
-  reportForbidden(session);
-  return false;
-}
-
-/** Gives a command and plays on to show its effect, unless the user is stepping by hand. Resolves to whether it was given. */
-export async function giveAndPlay(session: Session, command: Command): Promise<boolean> {
-  const isGiven = await giveCommand(session, command);
-  if (isGiven && !session.store.getState().isStepping) session.play();
+/**
+ * Gives commands as one undo step, and then plays on unless the user has paused the run. It shows a notice if a command is not allowed.
+ * Resolves to whether the commands were given.
+ */
+export async function giveCommand(session: Session, ...commands: readonly [Command, ...Command[]]): Promise<boolean> {
+  if (!commands.every((command) => isAllowed(command, session.setup(), stageScene.get(session).challengeRule))) {
+    reportForbidden(session);
+    return false;
+  }
+  const changesLesson = isOnLessonScript(session);
+  const isGiven = await session.tryAct(...commands);
+  if (isGiven && !changesLesson) playAfterCommand(session, commands);
   return isGiven;
 }
 

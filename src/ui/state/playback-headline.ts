@@ -1,4 +1,4 @@
-/** Tells which kind of text playback at Auto speed shows. The narration and Pause both ask, so that Pause shows what the text describes. */
+/** Tells which kind of text playback at Auto speed shows. The narration and the marks both ask, so that the picture shows what the text describes. */
 import type { SessionState } from '#session';
 import type { Frame, FrameNumber } from '#sim';
 import { isSettledAfter, lostWriteIn, type NarratedRun } from '#view/step';

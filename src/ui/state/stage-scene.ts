@@ -96,6 +96,8 @@ export interface StageScene {
   readonly isWatched: boolean;
   /** False in rounds of decisions and in graded questions. */
   readonly takesCommands: boolean;
+  /** False where a command must not start playback: in Present, and in an embed that has no Pause button. */
+  readonly playsAfterCommands: boolean;
   readonly challengeRule: ChallengeRule | null;
   /** Whether given logs can be edited. An edit drops the run's commands and scenes, except in a draft. */
   readonly logsEditor: 'none' | 'run' | 'draft';
@@ -120,6 +122,7 @@ const PLAIN_SCENE: StageScene = {
   isGuided: false,
   isWatched: false,
   takesCommands: true,
+  playsAfterCommands: true,
   challengeRule: null,
   logsEditor: 'none',
 };

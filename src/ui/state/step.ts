@@ -1,7 +1,7 @@
 /** Gives components the description of a step, and the marks that the stage draws. */
 
 import { useCallback, useMemo } from 'react';
-import { isMoving, type Session, type SessionState } from '#session';
+import { isNarrating, isPaced, type Session, type SessionState, showsPlayback } from '#session';
 import type { Frame, FrameNumber, VirtualTime } from '#sim';
 import { nodeOf } from '#sim';
 import {
@@ -117,7 +117,7 @@ export function useStep(at?: FrameNumber): Step {
   useSessionState(({ acts }) => acts);
   useSessionState(() => countOfFirstCommands(session));
   const { number } = useSessionState((state) =>
-    isMoving(state) ? describedFrame(session, at ?? state.cursor) : session.frame(at ?? state.cursor),
+    showsPlayback(state) ? describedFrame(session, at ?? state.cursor) : session.frame(at ?? state.cursor),
   );
   return describeStep(session, number, useMoreDetail());
 }
@@ -128,9 +128,9 @@ export function describeEvent(session: Session, number: FrameNumber, text: Catal
   return eventSentences(session.frame(number), previous, text, isDetailed, narratedRun(session).topics, session.setup());
 }
 
-/** Whether time runs on the stage. It does not while the run is paused, or while playback stands still at a decisive event. */
+/** Whether the stage is drawn as time runs, which includes a frozen picture. At a step or in a hold at a decisive event, it is not. */
 export function useIsTimeRunning(): boolean {
-  return useSessionState(({ playing, byMeaning, telling }) => playing && !(byMeaning && telling.isStill));
+  return useSessionState((state) => (isPaced(state) ? !state.telling.isStill : state.playing));
 }
 
 /** Returns the marks to draw. The transient ones, such as the amber arrow, leave as soon as time runs on, except for lost entries. */
@@ -139,13 +139,13 @@ export function useMarks(): readonly Mark[] {
   const focus = useFocus();
   const isRunning = useIsTimeRunning();
   // A paused comparison can mark an earlier step, at which its harm occurred.
-  const markedStep = useSessionState(({ playing }) => (playing ? undefined : focus?.markedStep));
+  const markedStep = useSessionState(({ playing, isFrozen }) => (playing || isFrozen ? undefined : focus?.markedStep));
   const current = useStep();
   const marking = markedStep === undefined ? current : describeStep(session, markedStep);
   const isAllowed = useMarkFilter();
   const ofMajority = useMajorityMarks();
   const losses = useHeadlineLosses();
-  const headlineTime = useSessionState((state) => (isMoving(state) && state.byMeaning ? newsTime(session, state) : undefined));
+  const headlineTime = useSessionState((state) => (isNarrating(state) ? newsTime(session, state) : undefined));
   const { node = 0, chooseMarks, kind = 'step' } = focus ?? {};
   return useMemo(() => {
     const transient = isRunning ? losses : marking.marks.filter(({ isTransient }) => isTransient);
@@ -172,8 +172,9 @@ function newsTime(session: Session, { telling, cursor }: SessionState): VirtualT
 /** Returns the marks of the lost entries that playback's headline is about. */
 function useHeadlineLosses(): readonly Mark[] {
   const session = useSession();
-  const number = useSessionState(({ playing, byMeaning, cursor, telling }) => {
-    if (!playing || !byMeaning) return undefined;
+  const number = useSessionState((state) => {
+    const { cursor, telling } = state;
+    if (!isPaced(state)) return undefined;
     const run = narratedRun(session);
     return historyAt(run, cursor).truncationsAfter(0).length === 0 ? undefined : headlineStep(run, telling, cursor);
   });
@@ -185,9 +186,9 @@ function useHeadlineLosses(): readonly Mark[] {
 export function useHeadlineStep(): Step | undefined {
   const session = useSession();
   const number = useSessionState((state) => {
-    const { byMeaning, telling, cursor } = state;
+    const { telling, cursor } = state;
     // A burst of writes has no single entry as its subject.
-    if (!isMoving(state) || !byMeaning || telling.moment?.type === 'writes') return undefined;
+    if (!isNarrating(state) || telling.moment?.type === 'writes') return undefined;
     return headlineStep(narratedRun(session), telling, cursor);
   });
   return number === undefined ? undefined : describeStep(session, number);
@@ -196,9 +197,10 @@ export function useHeadlineStep(): Step | undefined {
 /** While playback shows a headline about a majority, returns the tally that reached it. */
 export function useMajorityMarks(): readonly Mark[] {
   const session = useSession();
-  const reachedAt = useSessionState(({ playing, byMeaning, cursor, telling }) => {
+  const reachedAt = useSessionState((state) => {
+    const { cursor, telling } = state;
     const { moment } = telling;
-    if (!playing || !byMeaning || moment === null || isHeadlineOver(telling, session.frame(cursor), narratedRun(session))) return undefined;
+    if (!isPaced(state) || moment === null || isHeadlineOver(telling, session.frame(cursor), narratedRun(session))) return undefined;
     const isAboutMajority = moment.type === 'win' || moment.type === 'commit' || moment.type === 'term-commit';
     const stillLeads = nodeOf(session.frame(cursor).nodes, moment.parts[0]?.node ?? 0)?.state === 'StateLeader';
     return isAboutMajority && stillLeads ? moment.frame : undefined;

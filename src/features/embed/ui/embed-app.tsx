@@ -8,8 +8,8 @@ import { Shell, startEmbeddedSession } from '#ui/kit/app.ts';
 import { useIsOwnRun } from '#ui/kit/free-play.ts';
 import { useLesson } from '#ui/kit/lesson.ts';
 import { lessonAddress, momentAddress } from '#ui/kit/links.ts';
-import { pauseAtHeadline, playOn, stepOnce } from '#ui/kit/run.ts';
-import { Stage } from '#ui/kit/stage.tsx';
+import { playOrPause, stepOnce } from '#ui/kit/run.ts';
+import { Stage, useShowScene } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import styles from './embed.module.css';
 import { type Control, embedOptions, originOf } from './options.ts';
@@ -36,6 +36,9 @@ function Screen() {
   }, [text]);
   // A lesson moves its run by itself.
   const shown = useIsOwnRun() ? controls : [];
+  // Nobody could pause the playback that a command starts. A challenge needs it nevertheless, or its goal could not be reached.
+  const isChallenge = useLesson().open?.kind === 'challenges';
+  useShowScene({ playsAfterCommands: controls.includes('play') || isChallenge });
   return (
     <Stage
       variant="embed"
@@ -83,11 +86,7 @@ function Play() {
   const { transport } = useText().screen;
   const playing = useSessionState((state) => state.playing);
   return (
-    <Button
-      kind="strong"
-      label={playing ? transport.pause : transport.play}
-      onClick={() => (playing ? pauseAtHeadline(session) : playOn(session))}
-    >
+    <Button kind="strong" label={playing ? transport.pause : transport.play} onClick={() => playOrPause(session)}>
       <Icon name={playing ? 'pause' : 'play'} size={20} />
     </Button>
   );

@@ -6,7 +6,7 @@ import type { FrameNumber } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { latinKey } from '#ui/kit/keyboard.ts';
-import { giveAndPlay } from '#ui/kit/run.ts';
+import { giveCommand } from '#ui/kit/run.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { completionsOf } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -30,7 +30,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   const { parts, running, isReading } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
   const job = running.at(-1);
   const isRunning = job !== undefined;
-  const onInterrupt = () => isRunning && void giveAndPlay(session, { type: 'interrupt', node, job });
+  const onInterrupt = () => isRunning && void giveCommand(session, { type: 'interrupt', node, job });
   const [line, setText] = useState('');
   const setLine = (text: string) => {
     if (line === '' && text !== '') onEdit();

@@ -6,7 +6,7 @@ import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { chooseView, useView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { giveAndPlay, useScenes } from '#ui/kit/run.ts';
+import { giveCommand, useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
 import { runState } from '#ui/state/run-state.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -48,7 +48,7 @@ export function Workbench(): ReactNode {
   const run = async (node: NodeId, line: string): Promise<boolean> => {
     onChoose(node);
     await skipStart(session);
-    return giveAndPlay(session, { type: 'run', node, line });
+    return giveCommand(session, { type: 'run', node, line });
   };
   const controls = useRef<HTMLDivElement>(null);
   const focusPrompt = (node: NodeId): void => {

@@ -56,14 +56,14 @@ export async function filmStage(
   const view = currentView(session);
   for (let frame = from; frame <= to && !stop.aborted; frame++) {
     tell(frame);
-    session.seek(frame);
+    await session.runTo(frame);
     session.chooseView(view);
     await drawn();
     const picture = take();
     if (picture !== undefined) await draw(picture, canvas);
     await track.add((frame - from) * SEEN, SEEN);
   }
-  session.seek(cursor);
+  await session.runTo(cursor);
   session.chooseView(choice);
   if (stop.aborted) {
     await output.cancel();

@@ -154,7 +154,7 @@ export function useWalk({ frame, steps, at }: Shown, onWay: OnWay | undefined): 
   };
   const walk = (by: 1 | -1) => {
     if (isOnItsWay.current) return true;
-    session.pause();
+    session.freeze();
     const next = at + by;
     if (along(by)) return true;
     if (next >= 0 && next < steps.length) session.chooseSubstep(frame.number, next);

@@ -2,12 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
+import { isPaced } from '#session';
 import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
 import { nextTitleOf, titleOf, useLessonOnStage, withWholeAssignments } from '#ui/kit/lesson.ts';
-import { useNarration } from '#ui/kit/stage.tsx';
+import { useIsOnTheWay } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
 import cards from './card.module.css';
 import { type HallScene, useHallScene } from './hall.ts';
+import { useSlideNarration } from './playback-words.ts';
 import styles from './present.module.css';
 import { outcomeWithLines, SlideOutcome } from './slide-outcome.tsx';
 
@@ -33,15 +35,17 @@ export function HallWords() {
 
 /** Between stops, the caption describes the step that is shown. */
 function Narration(): ReactNode {
-  const narration = useNarration();
+  const narration = useSlideNarration();
+  const isOnTheWay = useIsOnTheWay();
   const { headline, reason, event, skipped } = narration;
-  const isPlaying = useSessionState(({ playing }) => playing);
+  // At a constant speed, as between two stops, the sentences would pass too quickly to be read.
+  const isHurrying = useSessionState((state) => state.playing && !isPaced(state));
   const outcome = outcomeWithLines(narration);
   if (outcome !== undefined) return <SlideOutcome outcome={outcome} />;
   return (
     <>
-      <SlideTitle as="p" text={headline.text} />
-      {!isPlaying && <p className={styles.sentence}>{[reason?.text, event?.text ?? skipped].filter(Boolean).join(' ')}</p>}
+      <SlideTitle as="p" text={headline.text} isPassing={isOnTheWay} />
+      {!isHurrying && <p className={styles.sentence}>{[reason?.text, event?.text ?? skipped].filter(Boolean).join(' ')}</p>}
     </>
   );
 }

@@ -17,17 +17,7 @@ import {
 } from '#scenario';
 import { isSameRun, lastCommonFrame, type Session } from '#session';
 import { continuesFreePlay, freePlayStart, useSlide } from '#ui/kit/free-play.ts';
-import {
-  type OpenLesson,
-  openLesson,
-  openLessonRun,
-  playTo,
-  reach,
-  stepReached,
-  useLectureRun,
-  useLesson,
-  useLessonPace,
-} from '#ui/kit/lesson.ts';
+import { type OpenLesson, openLesson, openLessonRun, playTo, reach, stepReached, useLectureRun, useLesson } from '#ui/kit/lesson.ts';
 import { coveredStop, deckPlaceOf, keepStopWhenCovered, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Road } from './show.ts';
@@ -73,8 +63,6 @@ export function useHall(): string | undefined {
   }, [failure]);
   useSlide(store((shown) => shown.run && restAt(shown.run, shown.at)));
   const isFirst = useRef(true);
-  useLessonPace();
-  useAutoSpeedAtRest(session, run !== undefined);
   useEffect(() => session.store.subscribe(({ cursor }, before) => followPlayhead(session, before.cursor, cursor)), [session]);
   useEffect(() => {
     if (run === undefined) return undefined;
@@ -102,20 +90,6 @@ export function useHall(): string | undefined {
     };
   }, [session, run]);
   return failure;
-}
-
-/** Playback that the presenter starts uses Auto speed. The pace of the last transition could be far too slow or too fast. */
-function useAutoSpeedAtRest(session: Session, isLesson: boolean): void {
-  const isPlaying = useSessionState(({ playing }) => playing);
-  useEffect(() => {
-    if (isLesson && !isPlaying) session.setPlay({ byMeaning: true });
-  }, [session, isLesson, isPlaying]);
-}
-
-async function playToStop(session: Session, run: CourseRun, frame: number): Promise<void> {
-  session.setPlay({ byMeaning: false });
-  await playTo(session, run, frame);
-  if (!session.store.getState().playing) session.setPlay({ byMeaning: true });
 }
 
 function startOf(run: CourseRun, isFirst: boolean): number {
@@ -283,7 +257,7 @@ async function reset(session: Session): Promise<void> {
   const { run, at } = shownLesson();
   if (run === undefined) return;
   await openLessonRun(session, run, restAt(run, at - 1));
-  await playToStop(session, run, restAt(run, at));
+  await playTo(session, run, restAt(run, at));
 }
 
 export const STOPS: Road = { ready, next, previous, first, last, reset };
@@ -291,7 +265,7 @@ export const STOPS: Road = { ready, next, previous, first, last, reset };
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
   if (!isOwn(session, run)) await openLessonRun(session, run, restAt(run, at - 1));
   show(run, at);
-  if (session.store.getState().cursor !== restAt(run, at)) await playToStop(session, run, restAt(run, at));
+  if (session.store.getState().cursor !== restAt(run, at)) await playTo(session, run, restAt(run, at));
 }
 
 async function returnTo(session: Session, run: CourseRun, at: number): Promise<void> {

@@ -44,6 +44,10 @@ export function queueMove(name: keyof Moves): void {
   });
 }
 
+export function hasWaitingMoves(): boolean {
+  return keys.hasWaiting();
+}
+
 export function discardMoves(): void {
   keys.discard();
 }

@@ -45,7 +45,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   const hasVotes = useMemo(() => lesson !== null && asksQuestions(lesson), [lesson]);
   const part = place?.deck.parts[place.position];
   const hasRun = part === undefined || part.type === 'lesson';
-  useShowScene({ isHidden: !hasRun });
+  useShowScene({ isHidden: !hasRun, playsAfterCommands: false });
   const failure = useHall();
   useSlide(lesson === null && place === undefined ? 'playhead' : undefined);
   const isFreePlay = useIsFreePlay();

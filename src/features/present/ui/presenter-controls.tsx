@@ -65,6 +65,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
           <Icon name="back" size={22} />
           <span>{present.previousLabel}</span>
         </Button>
+        <PlayButton hasRun={hasRun} onClick={show.acts.play} />
         <Button kind="plain" className={styles.step} label={present.next} onClick={show.acts.next}>
           <span>{present.nextLabel}</span>
           <Icon name="forward" size={22} />
@@ -84,7 +85,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
           {isFreePlay && !blocked ? '' : problem}
         </p>
       </div>
-      {hasRun && !isDeciding && <CommandBar playsOn={false} />}
+      {hasRun && !isDeciding && <CommandBar />}
       {!hasRun && (
         <div className={styles.slideActions}>
           {part?.type === 'slide' && <SlideRules slideText={part.text} />}
@@ -92,6 +93,17 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
         </div>
       )}
     </div>
+  );
+}
+
+/** On a slide without a run, the button is disabled and keeps its place, so that Next stays under the pointer. */
+function PlayButton({ hasRun, onClick }: { readonly hasRun: boolean; readonly onClick: () => void }): ReactNode {
+  const { present } = useText();
+  const action = useSessionState(({ playing }) => (playing ? 'pause' : 'play'));
+  return (
+    <Button kind="plain" className={styles.step} label={present[action]} disabled={!hasRun} onClick={onClick}>
+      <Icon name={action} size={22} />
+    </Button>
   );
 }
 
@@ -108,21 +120,16 @@ function PartList({ place: { deck, position } }: { readonly place: DeckPlace }):
 }
 
 function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
-  const { present, screen, views } = useText();
-  const playing = useSessionState((state) => state.playing);
+  const { present, views } = useText();
   return (
     <>
       <Tool icon="start" label={present.first} onClick={show.acts.first} />
       {hasRun && (
         <>
           <Tool icon="next" label={present.event} onClick={show.acts.event} />
-          <Tool
-            icon={playing ? 'pause' : 'play'}
-            label={playing ? screen.transport.pause : screen.transport.play}
-            onClick={show.acts.play}
-          />
           <Tool icon="undo" label={present.reset} onClick={show.acts.reset} />
           <ModeSwitch />
+          <CompareButton />
           <ViewSwitch />
         </>
       )}

@@ -1,10 +1,12 @@
 /** The title and the second line of a presented scenario. */
 
 import type { ReactNode } from 'react';
+import { isNarrating } from '#session';
 import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
 import { useScene, useScenePlace } from '#ui/kit/run.ts';
-import { SceneCountdown, StepAnnouncer, useNarration } from '#ui/kit/stage.tsx';
+import { SceneCountdown, StepAnnouncer, useIsOnTheWay } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
+import { useSlideNarration } from './playback-words.ts';
 import styles from './present.module.css';
 import { outcomeWithLines, SlideOutcome } from './slide-outcome.tsx';
 
@@ -17,20 +19,21 @@ interface SceneWordsProps {
 export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const text = useText();
   const frame = useFrame();
-  const narration = useNarration();
+  const narration = useSlideNarration();
+  const isOnTheWay = useIsOnTheWay();
   const { headline, reason, event, skipped, step } = narration;
   const outcome = outcomeWithLines(narration);
   const isNotePrivate = useSessionState(({ bookmarks }) => bookmarks.length > 0) && hasSpeakerWindow;
   const { scene } = useScene(frame.number);
   const { place, of } = useScenePlace(frame.number);
-  const isAtScene = scene?.frame === frame.number;
+  const isAtScene = !useSessionState(isNarrating) && scene?.frame === frame.number;
   const line = isAtScene && isNotePrivate ? event : (reason ?? event);
   const time = isAtScene ? undefined : (event?.text ?? skipped);
   return (
     <section className={styles.words} aria-label={text.screen.narration.label} data-narrates={!isAtScene}>
       {outcome === undefined ? (
         <>
-          <SlideTitle as="p" text={headline.text} />
+          <SlideTitle as="p" text={headline.text} isPassing={isOnTheWay} />
           <p className={styles.sentence}>{[line?.text, time].filter(Boolean).join(' ')}</p>
         </>
       ) : (

@@ -72,15 +72,22 @@ function Speaker() {
         <p className={styles.notes}>{news.next === '' ? words.noNext : news.next}</p>
         {news.preview !== undefined && <NextPicture json={news.preview} />}
       </section>
-      <Buttons slideState={news.slideState} send={send} />
+      <Buttons news={news} send={send} />
     </main>
   );
 }
 
-const BUTTONS = ['previous', 'next', 'event', 'reset', 'blank'] as const;
+const BUTTONS = ['previous', 'play', 'next', 'event', 'reset', 'blank'] as const;
 
-function Buttons({ slideState, send }: Pick<SpeakerNews, 'slideState'> & { readonly send: (act: SpeakerAct) => void }): ReactNode {
+function Buttons({ news, send }: { readonly news: SpeakerNews; readonly send: (act: SpeakerAct) => void }): ReactNode {
   const { window: words, backToSlide } = useText().present;
+  const { slideState, isPlaying } = news;
+  const { buttons } = words;
+  const labels = {
+    ...buttons,
+    play: isPlaying ? buttons.pause : buttons.play,
+    event: slideState === 'text' ? buttons.skip : buttons.event,
+  };
   const press = (act: PresenterAct) => (event: MouseEvent<HTMLElement>) => {
     // After a click, Space plays instead of pressing the button again.
     if (event.detail > 0) event.currentTarget.blur();
@@ -89,8 +96,13 @@ function Buttons({ slideState, send }: Pick<SpeakerNews, 'slideState'> & { reado
   return (
     <div className={styles.buttons}>
       {BUTTONS.map((act) => (
-        <Button key={act} kind={act === 'next' ? 'strong' : 'quiet'} onClick={press(act)}>
-          {words.buttons[act === 'event' && slideState === 'text' ? 'skip' : act]}
+        <Button
+          key={act}
+          kind={act === 'next' ? 'strong' : 'quiet'}
+          disabled={act === 'play' && slideState === 'text'}
+          onClick={press(act)}
+        >
+          {labels[act]}
         </Button>
       ))}
       {slideState === 'covered' && <Button onClick={press('close')}>{backToSlide}</Button>}

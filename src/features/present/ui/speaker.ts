@@ -15,6 +15,7 @@ import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useText } from '#ui/session-context.tsx';
 import type { Catalogue } from '#view/text';
 import { hallScene, isTextSlide, onHall } from './hall.ts';
+import { playbackWords } from './playback-words.ts';
 import { currentPresentation } from './presentation.ts';
 import { currentBeat } from './show.ts';
 import { coversSlide } from './story-road.ts';
@@ -61,6 +62,7 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
       next,
       ...(isInUse && preview && { preview: JSON.stringify(preview) }),
       slideState: slideState(),
+      isPlaying: session.store.getState().playing,
       dark: show.dark,
       since,
     };
@@ -75,7 +77,13 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
   });
   useEffect(() => {
     if (currentRoute().screen === 'present') line ??= presenterLine(id, (act) => obey(act));
-    const stops = [session.store.subscribe(() => tell()), onPresetBeats(session, () => tell()), onHall(() => tell())];
+    const onChange = (): void => tell();
+    const stops = [
+      session.store.subscribe(onChange),
+      onPresetBeats(session, onChange),
+      onHall(onChange),
+      playbackWords.subscribe(onChange),
+    ];
     return () => {
       for (const stop of stops) stop();
     };
@@ -130,10 +138,7 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
     const { text: beat, detail: note } = sceneHeadline(rule, told, text);
     return { ...base, sentence, why, beat, note };
   }
-  const shown = describeStep(session, cursor);
-  const { headline, reason, event } = shown.sentences(text);
-  // The window has places of its own for the scene's name and note.
-  const [sentence = '', why = ''] = shown.scene?.name ? [event?.text] : [headline.text, reason?.text];
+  const [sentence = '', why = ''] = sentencesOnSlide(session, text);
   if (scene === undefined) {
     const { name = '', note = '' } = currentBeat(session) ?? {};
     return { ...base, sentence, why, beat: name, note };
@@ -141,4 +146,13 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
   const { run, step, question, answers } = scene;
   const note = step?.note ?? saidIn(run.file.course.goal ?? '', run.file, text.language);
   return { ...base, sentence, why, beat: step?.name ?? titleOf(text, run), note, question: question?.text ?? '', answers };
+}
+
+/** Returns the headline and the reason that the room reads. The window has places of its own for a scene's name and note. */
+function sentencesOnSlide(session: Session, text: Catalogue): readonly (string | undefined)[] {
+  const ofPlayback = playbackWords.getState();
+  if (ofPlayback !== undefined) return [ofPlayback.headline, ofPlayback.reason];
+  const step = describeStep(session, session.store.getState().cursor);
+  const { headline, reason, event } = step.sentences(text);
+  return step.scene?.name ? [event?.text] : [headline.text, reason?.text];
 }

@@ -5,13 +5,13 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { freePlayStart, hasShownOutcome } from '#ui/kit/free-play.ts';
 import { walkInside } from '#ui/kit/ring.ts';
-import { pauseAtHeadline, playOn, stepOnce, stopAtOwnScenes } from '#ui/kit/run.ts';
+import { playOn, stepOnce, stopAtOwnScenes } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { closeSidePanel } from '#ui/tabs.ts';
 import { hallScene, hasSceneAhead, isTextSlide, playToScene } from './hall.ts';
 import type { KeyAction } from './key-queue.ts';
-import { discardMoves, type Moves, queueMove, useMoves } from './move-queue.ts';
+import { discardMoves, hasWaitingMoves, type Moves, queueMove, useMoves } from './move-queue.ts';
 import { currentPresentation } from './presentation.ts';
 import type { PresenterAct } from './presenter-acts.ts';
 import { beatsOf, type Road } from './show.ts';
@@ -68,7 +68,7 @@ export function useShow(road: Road, hasRun: boolean): Show {
     reset: queued('reset'),
     event: hasRun ? () => stepByEvent(session, 1) : queued('skip'),
     back: hasRun ? () => stepByEvent(session, -1) : queued('previous'),
-    play: queued('play'),
+    play: () => playOrPause(session),
     blank: queued('blank'),
     contrast: queued('contrast'),
     ink: toggle('ink'),
@@ -102,7 +102,7 @@ function movesOnRoad(
   );
   const play: KeyAction = async (isWanted) => {
     if (isTextSlide()) return next(isWanted);
-    if (session.store.getState().playing) return pauseAtHeadline(session);
+    if (session.store.getState().playing) return session.freeze();
     await session.idle();
     await onRoad(async () => (hasSceneAhead(session) ? toBeat(() => playToScene(session))(isWanted) : playOn(session)), isWanted);
   };
@@ -131,6 +131,12 @@ async function stepOrReturn(session: Session): Promise<void> {
   const { cursor, versus } = session.store.getState();
   await stopAtOwnScenes(session, 1, () => stepOnce(session, 1));
   if (hasScript && versus === null && session.store.getState().cursor === cursor) await session.backToSlide();
+}
+
+/** Pause must catch the picture that the presenter sees, so it waits only for earlier presses, and not for the queue's interval. */
+function playOrPause(session: Session): void {
+  if (session.store.getState().playing && !isTextSlide() && !hasWaitingMoves()) session.freeze();
+  else queueMove('play');
 }
 
 /** The presses that still wait were meant for the story. */

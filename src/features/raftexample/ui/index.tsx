@@ -64,8 +64,6 @@ function CommandLine(): ReactNode {
     if ('response' in handling) return setDraft({ line, error: handling.needsId ? words.needsId(handling.response) : handling.response });
     if (!(await giveCommand(session, ...handling.commands))) return;
     setDraft((current) => (current?.line === line ? undefined : current));
-    const isRead = handling.commands.some((command) => command.type === 'request' && command.op.type === 'get');
-    if (!isRead && !session.store.getState().isStepping) session.play();
   };
 
   return (

@@ -34,7 +34,7 @@ export function Packet({ bundle, isOpen, onOpen }: PacketProps) {
           aria-label={`${words.region(region)}: ${messageName(flight.message.type)}`}
           onClick={() => {
             onOpen();
-            session.pause();
+            session.freeze();
             session.chooseRegion(region);
             session.select({ type: 'message', message: flight.id });
           }}

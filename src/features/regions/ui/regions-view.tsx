@@ -1,7 +1,7 @@
 /** The Regions view of the stage: a row for each region and a column for each node, with the client above and the packets below. */
 
 import { type CSSProperties, type RefObject, useLayoutEffect, useMemo } from 'react';
-import { isMoving } from '#session';
+import { showsPlayback } from '#session';
 import type { Frame } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
@@ -31,7 +31,7 @@ export function RegionsView() {
   const { zones, regionKeys } = useSetup();
   const frame = useCalmFrame();
   const shown = useSessionState((state) => state.region);
-  const isPlaying = useSessionState(isMoving);
+  const isPlaying = useSessionState(showsPlayback);
   useScenes();
   const step = describeStep(session, frame.number);
   const { regions, columns } = useMemo(() => overviewOf(frame, zones), [frame, zones]);

@@ -1,12 +1,14 @@
 /**
  * The steps at which the step buttons stop: scenes, key events and rounds of heartbeats.
  *
- * Two kinds of repetition are skipped. Of consecutive idle rounds only the first is a stop, unless nothing else lies ahead. And on a long
- * way from one scene to the next, an event that repeats an earlier one is skipped, such as the later writes of a burst.
+ * Repetition is skipped. Of consecutive idle rounds only the first is a stop, except that a step forwards takes the next round if nothing
+ * else lies ahead. On a long way from one scene to the next, an event that repeats an earlier one is skipped, such as the later writes of
+ * a burst. After the last scene, a step backwards also skips elections that keep failing.
  */
 
 import type { FrameNumber } from '../../command.ts';
 import type { EventKind } from './event-kind.ts';
+import { repeatedElectionStops } from './failing-elections.ts';
 import type { KeyEvents } from './key-events.ts';
 
 /** After this many stops since the last scene, a node's second event of a kind is skipped; after `anyNode`, every node's. */
@@ -49,12 +51,23 @@ export class Stops {
     return stop;
   }
 
-  before(frame: FrameNumber, expectsKeyEvent: boolean = false): FrameNumber {
+  /** Returns the stop to which a step backwards goes. */
+  before(frame: FrameNumber): FrameNumber {
+    let stop = this.#leadingTo(frame);
+    if (this.#scenes.some((scene) => scene >= frame)) return stop;
+    const lastScene = this.#sceneBefore(frame);
+    const repeated = repeatedElectionStops(this.#events, frame);
+    while (stop > lastScene && repeated.has(stop)) stop = this.#leadingTo(stop);
+    return stop;
+  }
+
+  /** Returns the previous stop. If the frame is a scene or a key event, a step forwards from that stop leads to the frame. */
+  #leadingTo(frame: FrameNumber): FrameNumber {
     const previous = this.#sceneBefore(frame);
     const scene = this.#scenes.find((each) => each >= frame);
     if (scene !== undefined) return this.#stopsBefore(scene).findLast((stop) => stop < frame) ?? previous;
     let stop = this.#events.stopBefore(frame);
-    while (this.#repeatsRound(stop) && (expectsKeyEvent || this.hasSubjectAfter(stop))) stop = this.#events.stopBefore(stop);
+    while (this.#repeatsRound(stop)) stop = this.#events.stopBefore(stop);
     return Math.max(stop, previous);
   }
 
@@ -66,7 +79,7 @@ export class Stops {
   /** Returns what a step to this scene or key event skips; undefined if it skips nothing. */
   skippedBefore(frame: FrameNumber): Skipped | undefined {
     if (!this.#scenes.includes(frame) && this.#events.at(frame) === undefined) return undefined;
-    const from = this.before(frame);
+    const from = this.#leadingTo(frame);
     if (this.#events.stopBefore(frame) <= from || this.after(from) !== frame) return undefined;
     return { from, kinds: this.#candidates(from, frame).flatMap((each) => this.#events.at(each)?.kind ?? []) };
   }

@@ -11,8 +11,8 @@ import { openDesk } from '#testkit/session/session';
 import { isolateCommand } from '#view/network';
 import { followOwnScenes } from '../../state/own-scenes.ts';
 import { notedScenes, setScenes } from '../../state/scene.ts';
+import { playOn } from './play.ts';
 import { playToNextScene, replay } from './scenes.ts';
-import { playOn } from './story.ts';
 
 const breath = { millis: () => 0, pause: () => Promise.resolve() };
 
@@ -63,6 +63,7 @@ const MOVES = {
   ...Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, (session) => give(session, name)])),
   'seek back': (session) => session.seek(session.store.getState().cursor - 25),
   'seek to the end': (session) => session.seek(session.store.getState().head),
+  pause: (session) => session.freeze(),
   undo: (session) => session.undo(),
   redo: (session) => session.redo(),
 };
@@ -92,12 +93,14 @@ test.each([
   await expectPlainPace(desk);
 });
 
-test('if Undo removes the scene to which playback is going, it goes on at its usual pace', async () => {
+test('if Undo removes the scene to which playback is going, it pauses, and Play goes on at the usual pace', async () => {
   const desk = await open('#calm-election?step=58', false);
   await give(desk.session, 'write');
   playToNextScene(desk.session);
   await desk.pass(500);
   await desk.session.undo();
+  expect(desk.session.store.getState().playing).toBe(false);
+  desk.session.play();
   await expectPlainPace(desk);
 });
 

@@ -13,6 +13,8 @@ export const chooseKind: (kind: StepKind) => void = stepKind.set;
 
 /** One step of that kind; nothing when it is about something that is not selected. */
 export function stepBy(session: Session, kind: StepKind, direction: 'forward' | 'back'): void {
+  // The step is the user's own pause, so the run stays paused after a command.
+  session.freeze();
   if (kind === 'moment') {
     if (direction === 'forward') void session.nextMoment();
     else session.previousMoment();

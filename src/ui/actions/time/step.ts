@@ -1,16 +1,16 @@
-/** Stepping and pausing by hand. */
+/** Stepping by hand. */
 
-import type { Session } from '#session';
+import { isNarrating, type Session } from '#session';
 import { type Command, deliverableFlights, type Flight } from '#sim';
 import { isAllowed } from '../../state/allowed-commands.ts';
 import { secondSessionOf, storyOf } from '../../state/comparison.ts';
 import { freePlayStart } from '../../state/free-play.ts';
 import { hasMoreDetail } from '../../state/layout.ts';
+import { headlineStep } from '../../state/playback-headline.ts';
 import { sessionState } from '../../state/run-state.ts';
 import { sceneLoading } from '../../state/scene.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { narratedRun } from '../../state/step.ts';
-import { heldStep } from './held-step.ts';
 import { turnStory } from './story.ts';
 
 /**
@@ -67,10 +67,9 @@ async function stepToStop(session: Session, direction: 1 | -1): Promise<void> {
   await session.stepToKeyEvent(direction);
 }
 
-/** Pauses playback, at the event of the headline if one is held. */
-export function pauseAtHeadline(session: Session): void {
-  // Two runs hold two headlines, so neither decides.
-  const step = hasMoreDetail(session) || secondSessionOf(session) !== undefined ? undefined : heldStep(session, narratedRun(session));
-  session.pause();
-  if (step !== undefined) session.seek(step);
+/** Pauses at the step that playback's headline describes. If the headline describes no step, it pauses at the step that is shown. */
+export function goToHeadline(session: Session): void {
+  const state = session.store.getState();
+  const step = isNarrating(state) ? headlineStep(narratedRun(session), state.telling, state.cursor) : undefined;
+  session.seek(step ?? state.cursor);
 }

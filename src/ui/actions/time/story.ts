@@ -20,9 +20,10 @@ function turnSide(session: Session, direction: 1 | -1): boolean {
   return true;
 }
 
-/** Starts playback, as the user's Play does. A rule's story plays only up to its next scene. */
-export function playOn(session: Session): void {
+/** Plays to the next scene of a rule's story. Returns false if there is none. */
+export function playStory(session: Session): boolean {
   const comparison = storyOf(session)?.comparison;
-  if (comparison?.adjacentScene(1) === undefined) session.play(undefined, { isByUser: true });
-  else if (!turnSide(session, 1)) void comparison.turnScene(1, true);
+  if (comparison?.adjacentScene(1) === undefined) return false;
+  if (!turnSide(session, 1)) void comparison.turnScene(1, true);
+  return true;
 }

@@ -8,7 +8,6 @@ import type { FeatureScreen } from '../../feature.ts';
 import { features } from '../../installed-features.ts';
 import { CommandBar } from '../../playback/commands/command-bar.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
-import { useMoreDetail } from '../../state/layout.ts';
 import { followLessonRoute, useIsOwnRun } from '../../state/open-lesson.ts';
 import { Workspace } from '../layout/workspace.tsx';
 import { Overlays } from '../overlays.tsx';
@@ -68,11 +67,10 @@ export function EmbeddedPage({ label, hasPanels, height, controls, footer }: Emb
 function FooterWithCommands({ children }: { readonly children: ReactNode }): ReactNode {
   const isEditingLogs = useIsEditorShown();
   const hasCommands = useIsOwnRun() && !isEditingLogs;
-  const playsOn = !useMoreDetail();
   return (
     <div className={styles.footer} data-paper="no">
       {children}
-      {hasCommands && <CommandBar playsOn={playsOn} />}
+      {hasCommands && <CommandBar />}
     </div>
   );
 }

@@ -45,6 +45,8 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
   const isFolded = (isPhone || isSmallEmbed) && lesson === null;
   const hasNotes = note !== undefined && lesson === null && !(isFolded && hasSheet);
   const isReceived = useIsReceived();
+  // The line exists before the first command, so that the picture stays in place. An embed has no height to spare for that.
+  const hasCommandLine = isPhone && !hasSheet && (embedMode === undefined || isReceived);
   const [barBox, { width: barWidth }] = useBox();
   // A lesson's free play has its own place for the notice.
   const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
@@ -54,7 +56,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       style={{ '--measured-bar': `${barWidth}px` } as CSSProperties}
       data-part="head"
       data-folded={isFolded}
-      data-received={isReceived && isPhone && !hasSheet}
+      data-command-line={hasCommandLine}
       data-yields={isEditingLogs}
       data-note={hasNotes ? note : undefined}
     >

@@ -142,14 +142,13 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   );
 }
 
-/** The Simple layout plays at Auto speed. A lesson sets its own pace. */
+/** The Simple layout plays at Auto speed. */
 function usePaceOfLayout(): void {
   const session = useSession();
   const { open: lesson } = useLesson();
   const layout = useLayoutName();
-  useEffect(() => {
-    if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
-  }, [session, layout, lesson]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a lesson has no menu for the speed, so it must not inherit a fixed one.
+  useEffect(() => session.setPlay({ byMeaning: layout === 'learn' }), [session, layout, lesson]);
 }
 
 function Diagram(): ReactNode {

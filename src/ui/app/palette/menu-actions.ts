@@ -50,6 +50,6 @@ export const MENU_ACTIONS: readonly Action[] = [
     keywords: ({ steady }) => steady.faultsMean,
     changesRun: true,
     applies: ({ session }) => allowsRandomFaults(session.scenario()) && stageScene.get(session).challengeRule === null,
-    run: ({ session, frame }) => toggleRandomFaults(session, frame),
+    run: ({ session }) => toggleRandomFaults(session),
   },
 ];

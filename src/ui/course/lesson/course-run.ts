@@ -21,7 +21,7 @@ import type { FrameNumber } from '#sim';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../../installed-features.ts';
-import { useSession, useText } from '../../session-context.tsx';
+import { useText } from '../../session-context.tsx';
 import { inPieces } from '../../state/in-pieces.ts';
 import type { OpenLesson } from '../../state/open-lesson.ts';
 import { chapterRunSource } from './course-content.ts';
@@ -106,22 +106,9 @@ export async function playTo(session: Session, { frames, steps }: CourseRun, fra
   // An author may put a scene before one that happens earlier.
   if (frame <= session.store.getState().cursor) return session.runTo(frame);
   // A chapter's figure may stop just after the file's last step.
-  const speed = (((frames[frame] ?? frames.at(-1))?.time ?? 0) - session.now()) / PLAYED_IN;
-  session.setSpeed(steps.some(({ question }) => question?.decision) ? Math.max(speed, SLOWEST_WITH_DECISIONS) : speed);
+  const evenSpeed = (((frames[frame] ?? frames.at(-1))?.time ?? 0) - session.now()) / PLAYED_IN;
+  const speed = steps.some(({ question }) => question?.decision) ? Math.max(evenSpeed, SLOWEST_WITH_DECISIONS) : evenSpeed;
   // Playing also starts the nodes' workers and databases.
-  session.play(frame);
+  session.play(frame, { speed });
   if (matchMedia('(prefers-reduced-motion: reduce)').matches) await session.runTo(frame);
-}
-
-/** A lesson has its own pace; afterwards the page has its own again. */
-export function useLessonPace(): void {
-  const session = useSession();
-  useEffect(() => {
-    const { byMeaning, speed } = session.store.getState();
-    session.setPlay({ byMeaning: false });
-    return () => {
-      session.setPlay({ byMeaning });
-      session.setSpeed(speed);
-    };
-  }, [session]);
 }

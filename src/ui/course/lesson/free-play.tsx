@@ -11,11 +11,7 @@ import styles from './lesson.module.css';
 export function FreePlay(): ReactNode {
   const session = useSession();
   const isCompared = useComparison() !== undefined;
-  useEffect(() => {
-    session.pause();
-    session.setPlay({ byMeaning: true });
-    return () => session.setPlay({ byMeaning: false });
-  }, [session]);
+  useEffect(() => session.pause(), [session]);
   return (
     <div className={styles.freePlay}>
       <WithRing>{!isCompared && <Strip isDetailed={false} />}</WithRing>

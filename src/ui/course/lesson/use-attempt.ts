@@ -68,7 +68,6 @@ export function useAttempt(run: OpenRun): Attempt {
   const frameAt = (number: FrameNumber): Frame => (cursor === start ? frames[number] : undefined) ?? session.frame(number);
   const reached = watch?.look(frameAt, cursor);
   const losses = useMemo(() => new LossWatch(file.course, start), [file, start]);
-  usePlayAfterCommand(isOpen ? acts?.length : undefined);
   const outcome: SolutionVerdict = acts === undefined ? { type: 'other-setup' } : verdictOn(run, acts, reached);
   const solvedAt = outcome.type === 'solved' ? outcome.frame : undefined;
   const hasMoved = acts !== undefined && acts.length > 0 && scenario !== firstRuns.get(of);
@@ -119,28 +118,6 @@ function useSavedAttempt(of: OpenLesson, scenario: Scenario | undefined, step: F
     },
     [of],
   );
-}
-
-/**
- * Starts playback after each new command, whichever control gave it, unless the player is stepping or the run is in manual mode.
- * `count` is the number of the player's commands.
- */
-function usePlayAfterCommand(count: number | undefined): void {
-  const session = useSession();
-  const previous = useRef(count);
-  useEffect(() => {
-    const isNew = count !== undefined && count > (previous.current ?? count);
-    previous.current = count;
-    if (!isNew) return undefined;
-    let isWanted = true;
-    void session.idle().then(() => {
-      const { cursor, playing, isStepping } = session.store.getState();
-      if (isWanted && !playing && !isStepping && session.frame(cursor).manual === undefined) session.play();
-    });
-    return () => {
-      isWanted = false;
-    };
-  }, [session, count]);
 }
 
 /** The commands that came with a link or a reload are not in the session's history, so the run is opened without the last of them. */

@@ -11,7 +11,7 @@ import { allowsFreePlay, leaveLesson, type OpenLesson } from '../../state/open-l
 import { useScreenIsReady } from '../../state/pending-stage.ts';
 import { continuesFreePlay } from './continued-free-play.ts';
 import { chapterRunSource } from './course-content.ts';
-import { type OpenRun, openLessonRun, playTo, useLessonPace } from './course-run.ts';
+import { type OpenRun, openLessonRun, playTo } from './course-run.ts';
 import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 
 export interface Taking {
@@ -41,7 +41,6 @@ export function useTaking(run: OpenRun): Taking {
   const isThere = useSessionState(({ cursor }) => cursor === rest);
   const playing = useSessionState((state) => state.playing);
 
-  useLessonPace();
   useScreenIsReady(isOpen);
   useKeptEnd(run, place.step >= steps.length);
   useEffect(() => {

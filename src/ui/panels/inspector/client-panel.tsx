@@ -12,7 +12,7 @@ import { Segmented } from '../../controls/segmented.tsx';
 import type { Feature } from '../../feature.ts';
 import { type FeatureId, features } from '../../installed-features.ts';
 import { useFrame, useSession, useSetup, useText } from '../../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
 import { openTab } from '../../tabs.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import styles from './panels.module.css';
@@ -47,7 +47,7 @@ function ClientForm({ frame }: { readonly frame: Frame }) {
   const request = { type: 'request', node: node === 0 ? (leader?.id ?? 1) : node, op: makeOp(type, key, value, expect) } as const;
   const send = (event: FormEvent) => {
     event.preventDefault();
-    void session.act(request);
+    void giveCommand(session, request);
   };
   if (ops.length === 0) return null;
   return (

@@ -16,7 +16,7 @@ import { useOfferedCommands } from '../../playback/commands/offered.ts';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { NodeShape } from '../../stage/ring/node/node-shape.tsx';
 import { useIsLargeCluster } from '../../stage/ring/with-ring.tsx';
-import { useCanGive } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive } from '../../state/allowed-commands.ts';
 import { clearPicks, togglePick, usePicks } from '../../state/picks.ts';
 import { Membership } from './membership.tsx';
 import styles from './panels.module.css';
@@ -129,9 +129,13 @@ function PickActions({ frame }: { readonly frame: Frame }) {
   const offered = useOfferedCommands();
   const canGiveAll = (type: 'crash' | 'restart', nodes: readonly number[]) =>
     nodes.length > 0 && nodes.every((node) => canGive({ type, node }));
+  const giveAll = (type: 'crash' | 'restart', nodes: readonly number[]): void => {
+    const [first, ...others] = nodes.map((node) => ({ type, node }));
+    if (first !== undefined) void giveCommand(session, first, ...others);
+  };
   const part = () => {
     if (groups === undefined) return;
-    void session.act({ type: 'partition', groups });
+    void giveCommand(session, { type: 'partition', groups });
     clearPicks(session);
   };
   return (
@@ -143,12 +147,12 @@ function PickActions({ frame }: { readonly frame: Frame }) {
         </Button>
       )}
       {offered.crash && (
-        <Button disabled={!canGiveAll('crash', up)} onClick={() => up.forEach((node) => void session.act({ type: 'crash', node }))}>
+        <Button disabled={!canGiveAll('crash', up)} onClick={() => giveAll('crash', up)}>
           {screen.cluster.crash}
         </Button>
       )}
       {offered.restart && (
-        <Button disabled={!canGiveAll('restart', down)} onClick={() => down.forEach((node) => void session.act({ type: 'restart', node }))}>
+        <Button disabled={!canGiveAll('restart', down)} onClick={() => giveAll('restart', down)}>
           {screen.cluster.restart}
         </Button>
       )}

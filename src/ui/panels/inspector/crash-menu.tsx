@@ -1,10 +1,12 @@
 /** A crash with a choice: which of the writes that are not flushed the disk happens to keep, and how much of the next one. */
+
 import { useMemo, useState } from 'react';
 import type { NodeView } from '#sim';
 import type { CrashChoice } from '#view/inspector';
 import { fateOf, longestTear, lossText, pendingWrites, TEAR_STEP } from '#view/inspector';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
+import { giveCommand } from '../../state/allowed-commands.ts';
 import { useDiskPicture } from './disk-picture.ts';
 import styles from './node-faults.module.css';
 
@@ -21,7 +23,7 @@ export function CrashMenu({ node }: { readonly node: NodeView }) {
   const longest = longestTear(writes, keep);
   const choice = { keep, tornBytes: Math.min(wanted.tornBytes, longest) };
   const crash = () => {
-    void session.act({ type: 'crash', node: node.id, survive: choice });
+    void giveCommand(session, { type: 'crash', node: node.id, survive: choice });
   };
   return (
     <section className={styles.box} aria-label={words.title}>

@@ -1,4 +1,5 @@
 /** A node's directory as files: downloaded as one archive, and loaded in the place of the disk of a node that is down. */
+
 import { type DragEvent, useState } from 'react';
 import { INPUT_WORDS, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
 import { type DiskProblem, diskArchive, readDisk } from '#session';
@@ -9,6 +10,7 @@ import { DownloadHint } from '../../files/download-hint.tsx';
 import { Picker } from '../../files/picker.tsx';
 import { save } from '../../pictures/save.ts';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
+import { giveCommand } from '../../state/allowed-commands.ts';
 import styles from './disk-files.module.css';
 
 interface Said {
@@ -39,7 +41,7 @@ export function DiskFiles({ node }: { readonly node: number }) {
     say(words.reading);
     const read = await readDisk(picked);
     if (!read.ok) return say(problemText(text, read.problem), true);
-    await session.act({ type: 'load-disk', node, files: read.files });
+    await giveCommand(session, { type: 'load-disk', node, files: read.files });
     const { files, leftOut, skipped } = read;
     const loaded = files.length === 1 ? words.loadedOne(node, leftOut) : words.loaded(node, files.length, leftOut);
     say(leftOut === 0 ? loaded : text.screen.sentences([loaded, text.share.files.skipped(skipped)]));

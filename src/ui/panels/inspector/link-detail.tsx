@@ -6,7 +6,7 @@ import { linkOf } from '#view/stage';
 import { CommandButton } from '../../actions/buttons.tsx';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
 import { LinkFilter } from './link-filter.tsx';
 import styles from './panels.module.css';
 
@@ -61,7 +61,7 @@ function LinkForm({ a, b, frame }: LinkDetailProps) {
   const [reorder, setReorder] = useState(link?.reorder ?? setup.reorder);
   const apply = (event: React.FormEvent) => {
     event.preventDefault();
-    void session.act({
+    void giveCommand(session, {
       type: 'link',
       from: a,
       to: b,

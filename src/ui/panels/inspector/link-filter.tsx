@@ -15,7 +15,7 @@ import {
 import { CommandButton } from '../../actions/buttons.tsx';
 import { useTypeName } from '../../controls/notices/type-names.ts';
 import { useSession, useText } from '../../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
 import styles from './link-filter.module.css';
 
 interface LinkFilterProps {
@@ -61,7 +61,7 @@ export function LinkFilter({ a, b, frame }: LinkFilterProps) {
                 disabled={!canGive(filterCommand(frame, scope, a, b, type, 'through'))}
                 onChange={(event) => {
                   const chosen = FILTER_FATES[event.target.selectedIndex] ?? 'through';
-                  void session.act(filterCommand(frame, scope, a, b, type, chosen));
+                  void giveCommand(session, filterCommand(frame, scope, a, b, type, chosen));
                 }}
               >
                 {FILTER_FATES.map((each) => (

@@ -34,7 +34,7 @@ function LostMessages({ flights }: Pick<Inbox, 'flights'>): ReactNode {
   const { network, screen, messageName } = useText();
   if (flights.length === 0) return null;
   const open = (message: MessageId): void => {
-    session.pause();
+    session.freeze();
     session.select({ type: 'message', message });
     openTab('details');
   };

@@ -1,7 +1,9 @@
 /** The commands, in the same order in the laboratory and in Present. Those that a challenge forbids are absent. */
 
 import type { ReactNode } from 'react';
+import type { Frame } from '#sim';
 import { actText, isDown } from '#view/step';
+import type { Catalogue } from '#view/text';
 import { actionStatus } from '../../actions/action.ts';
 import { actionContext } from '../../actions/context.ts';
 import { dropDrawingTool, toggleOneWay, useDrawingTool, useIsPicking } from '../../actions/drawing-tool.ts';
@@ -22,17 +24,12 @@ const MENU_ITEMS = {
   faults: lazy(async () => (await import('./menu-items.tsx')).FaultItems),
 };
 
-export interface CommandProps {
-  /** Starts playback after a command, to show its effect. */
-  readonly playsOn: boolean;
-}
-
 /** Restart and Heal are hidden while they do not apply. They come first, so that their places leave no gap at the end of the row. */
 const COMMAND_NAMES = ['restart', 'heal', 'write', 'client', 'crash', 'partition', 'faults'] as const;
 
 export type CommandName = (typeof COMMAND_NAMES)[number];
 
-interface CommandsProps extends CommandProps {
+interface CommandsProps {
   /** The commands to show; by default, all. */
   readonly names?: readonly CommandName[];
 }
@@ -53,7 +50,7 @@ export function CommandBar({ children, ...commands }: CommandsProps & { readonly
   );
 }
 
-export function Commands({ playsOn, names = COMMAND_NAMES }: CommandsProps): ReactNode {
+export function Commands({ names = COMMAND_NAMES }: CommandsProps): ReactNode {
   const session = useSession();
   const offered = useOfferedCommands();
   const canRestart = useSessionState(({ cursor }) => session.frame(cursor).nodes.some(isDown));
@@ -63,24 +60,24 @@ export function Commands({ playsOn, names = COMMAND_NAMES }: CommandsProps): Rea
     .filter((name) => offered[name])
     .map((name) =>
       name === 'client' || name === 'partition' || name === 'faults' ? (
-        <CommandMenu key={name} name={name} playsOn={playsOn} />
+        <CommandMenu key={name} name={name} />
       ) : (
-        <CommandButton key={name} command={name} playsOn={playsOn} applies={applies[name]} />
+        <CommandButton key={name} command={name} applies={applies[name]} />
       ),
     );
 }
 
-interface CommandButtonProps extends CommandProps {
+interface CommandButtonProps {
   readonly command: 'write' | 'crash' | 'restart' | 'heal';
   /** A button that does not apply is hidden. It keeps its place, so that no other moves under the pointer. */
   readonly applies: boolean;
 }
 
-function CommandButton({ command, playsOn, applies }: CommandButtonProps): ReactNode {
+function CommandButton({ command, applies }: CommandButtonProps): ReactNode {
   const session = useSession();
   const text = useText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
-  const short = text.views.shortActs[command];
+  const short = useSessionState(({ cursor }) => shortLabel(text, command, session.frame(cursor)));
   const status = useSessionState((state) =>
     state.status === 'opening' ? 'not-applicable' : actionStatus(STAGE_ACTIONS[command], actionContext(session)),
   );
@@ -93,7 +90,7 @@ function CommandButton({ command, playsOn, applies }: CommandButtonProps): React
       data-act={command}
       data-hidden={!applies || status === 'forbidden'}
       // The second click of a double click would crash or restart another node.
-      onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command, playsOn)}
+      onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command)}
     >
       <span className={styles.long}>{applies ? label : short}</span>
       <span className={styles.short}>{short}</span>
@@ -101,12 +98,19 @@ function CommandButton({ command, playsOn, applies }: CommandButtonProps): React
   );
 }
 
-function CommandMenu({ name, playsOn }: CommandProps & { readonly name: keyof typeof MENU_ITEMS }): ReactNode {
+/** A selected node has its own Crash or Restart, so the short label must not be the same word for another node. */
+function shortLabel({ views }: Catalogue, command: CommandButtonProps['command'], { nodes }: Frame): string {
+  if (command === 'crash') return views.crashLeader;
+  const [first, second] = command === 'restart' ? nodes.filter(isDown) : [];
+  return first !== undefined && second !== undefined ? `${views.shortActs.restart} ${first.id}` : views.shortActs[command];
+}
+
+function CommandMenu({ name }: { readonly name: keyof typeof MENU_ITEMS }): ReactNode {
   const title = useText().layout.menus[name];
   const Items = MENU_ITEMS[name];
   return (
     <Menu title={title} name={name} face={title} align="end" opensUp hasArrow>
-      <Items playsOn={playsOn} />
+      <Items />
     </Menu>
   );
 }

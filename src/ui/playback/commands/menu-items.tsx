@@ -3,51 +3,49 @@
 import type { ReactNode } from 'react';
 import { allowsRandomFaults } from '#session';
 import { leaderOf } from '#sim';
-import { type Action, actionStatus } from '../../actions/action.ts';
+import { type Action, actionStatus, runAction } from '../../actions/action.ts';
 import { useActionContext } from '../../actions/context.ts';
 import { useHasRows } from '../../actions/drawing-tool.ts';
 import { FAULT_ACTIONS, STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { Icon } from '../../controls/icon.tsx';
 import { MenuItem } from '../../controls/menu.tsx';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { useCanGive } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive } from '../../state/allowed-commands.ts';
 import { randomFaults } from '../../state/random-faults.ts';
 import { useChallengeRule } from '../../state/stage-scene.ts';
 import { openTab, panelWords } from '../../tabs.ts';
-import { runAndPlay } from '../narration/acts.ts';
-import type { CommandProps } from './command-bar.tsx';
 import { useOfferedCommands } from './offered.ts';
 import { PartitionShapes } from './partition-shapes.tsx';
 import { showLinkFaults, showNodeFaults } from './shown-faults.ts';
 import { steadyWritesCommand, toggleRandomFaults } from './switches.ts';
 
-export function ClientItems({ playsOn }: CommandProps): ReactNode {
+export function ClientItems(): ReactNode {
   const { commandMenus: words } = useText();
   return (
     <>
-      <ActionItem action={STAGE_ACTIONS.read} title={words.read} playsOn={playsOn} />
+      <ActionItem action={STAGE_ACTIONS.read} title={words.read} />
       <MenuItem title={words.requests} about={words.requestsMean} data-tool="client" onClick={() => openTab('client')} />
       <SteadyWrites />
     </>
   );
 }
 
-export function PartitionItems({ playsOn }: CommandProps): ReactNode {
+export function PartitionItems(): ReactNode {
   const text = useText();
   const hasRows = useHasRows();
   const title = hasRows ? text.layout.menus.pickSide : text.layout.menus.draw;
   const about = hasRows ? text.network.draw.pick : text.network.draw.hint;
   return (
     <>
-      <ActionItem action={STAGE_ACTIONS.partition} title={title} about={about} playsOn={false} />
-      <PartitionShapes playsOn={playsOn} />
+      <ActionItem action={STAGE_ACTIONS.partition} title={title} about={about} />
+      <PartitionShapes />
       <hr />
       <MenuItem {...panelWords(text, 'groups')} data-tool="groups" onClick={() => openTab('groups')} />
     </>
   );
 }
 
-export function FaultItems({ playsOn }: CommandProps): ReactNode {
+export function FaultItems(): ReactNode {
   const session = useSession();
   const { commandMenus: words } = useText();
   const offered = useOfferedCommands();
@@ -55,9 +53,9 @@ export function FaultItems({ playsOn }: CommandProps): ReactNode {
   const node = leaderOf(frame)?.id ?? 1;
   return (
     <>
-      {offered.partition && <ActionItem action={STAGE_ACTIONS.isolate} playsOn={playsOn} />}
-      {offered.pause && <ActionItem action={FAULT_ACTIONS.pauseLeader} playsOn={playsOn} />}
-      {offered.crash && <ActionItem action={FAULT_ACTIONS.crashFollower} playsOn={playsOn} />}
+      {offered.partition && <ActionItem action={STAGE_ACTIONS.isolate} />}
+      {offered.pause && <ActionItem action={FAULT_ACTIONS.pauseLeader} />}
+      {offered.crash && <ActionItem action={FAULT_ACTIONS.crashFollower} />}
       {offered.link && frame.nodes.length > 1 && <MenuItem title={words.linkFaults} onClick={() => showLinkFaults(session, frame)} />}
       {(offered.disk || offered.clock) && <MenuItem title={words.nodeFaults} onClick={() => showNodeFaults(session, node)} />}
       <RandomFaults />
@@ -65,14 +63,14 @@ export function FaultItems({ playsOn }: CommandProps): ReactNode {
   );
 }
 
-interface ActionItemProps extends CommandProps {
+interface ActionItemProps {
   readonly action: Action;
   /** Replaces the action's own label. */
   readonly title?: string;
   readonly about?: string;
 }
 
-function ActionItem({ action, title, about, playsOn }: ActionItemProps): ReactNode {
+function ActionItem({ action, title, about }: ActionItemProps): ReactNode {
   const text = useText();
   const context = useActionContext();
   const status = actionStatus(action, context);
@@ -82,7 +80,7 @@ function ActionItem({ action, title, about, playsOn }: ActionItemProps): ReactNo
       title={title ?? (action.menuLabel ?? action.label)(text, context)}
       about={about}
       disabled={status !== 'enabled'}
-      onClick={() => runAndPlay(context.session, action, playsOn)}
+      onClick={() => runAction(action, context)}
     />
   );
 }
@@ -101,17 +99,16 @@ function SteadyWrites(): ReactNode {
   const canGive = useCanGive();
   const command = steadyWritesCommand(useSetup(), frame);
   if (!useHasSwitches() || !canGive(command)) return null;
-  return <Switch title={words.writes} about={words.writesMean} isOn={isOn} onClick={() => void session.act(command)} />;
+  return <Switch title={words.writes} about={words.writesMean} isOn={isOn} onClick={() => void giveCommand(session, command)} />;
 }
 
 function RandomFaults(): ReactNode {
   const session = useSession();
   const { steady: words } = useText();
-  const frame = useFrame();
   const { isOn } = randomFaults.useValue();
   const isInChallenge = useChallengeRule() !== null;
   if (!useHasSwitches() || isInChallenge) return null;
-  return <Switch title={words.faults} about={words.faultsMean} isOn={isOn} onClick={() => toggleRandomFaults(session, frame)} />;
+  return <Switch title={words.faults} about={words.faultsMean} isOn={isOn} onClick={() => toggleRandomFaults(session)} />;
 }
 
 interface SwitchProps {

@@ -3,8 +3,7 @@ import type { ReactNode } from 'react';
 import { TOPOLOGIES, type TopologyName, topologyCommand } from '#view/network';
 import { MenuItem } from '../../controls/menu.tsx';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
-import { runAndPlay } from '../narration/acts.ts';
+import { giveCommand, useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
 import styles from './partition-shapes.module.css';
 
 type Shape = Exclude<TopologyName, 'heal'>;
@@ -15,7 +14,7 @@ const SHAPES = TOPOLOGIES.filter((name) => name !== 'heal');
 /** Shapes that are built round the leader. */
 const ROUND_LEADER: ReadonlySet<TopologyName> = new Set(['isolate-leader', 'leader-in-minority', 'leader-in-majority', 'one-way']);
 
-export function PartitionShapes({ playsOn }: { readonly playsOn: boolean }): ReactNode {
+export function PartitionShapes(): ReactNode {
   const session = useSession();
   const { shapes } = useText().network;
   const frame = useFrame();
@@ -32,7 +31,7 @@ export function PartitionShapes({ playsOn }: { readonly playsOn: boolean }): Rea
         about={obstacle}
         icon={<Drawing name={name} />}
         disabled={!canGive(command)}
-        onClick={() => runAndPlay(session, { label: () => shapes.name[name], command: () => command }, playsOn)}
+        onClick={() => command && void giveCommand(session, command)}
       />
     );
   });

@@ -1,6 +1,7 @@
 /** The two switches that keep a cluster busy: steady writes and random faults. */
 import type { Session } from '#session';
 import { type ClusterSetup, type Command, type Frame, LIMITS } from '#sim';
+import { playAfterCommand } from '../../state/play-after-command.ts';
 import { randomFaults } from '../../state/random-faults.ts';
 
 /** Returns the command that starts the steady client, or stops it if it is running. */
@@ -9,8 +10,8 @@ export function steadyWritesCommand({ tick, heartbeatTick }: ClusterSetup, { ste
   return { type: 'write-every', micros: steady?.every ? 0 : interval };
 }
 
-export function toggleRandomFaults(session: Session, { manual }: Frame): void {
+export function toggleRandomFaults(session: Session): void {
   const { isOn } = randomFaults.get(session);
   randomFaults.set(session, { isOn: !isOn });
-  if (!isOn && manual === undefined) session.play();
+  if (!isOn) playAfterCommand(session, []);
 }

@@ -6,7 +6,7 @@ import { ActionButton } from '../../actions/buttons.tsx';
 import { NETWORK_ACTIONS } from '../../actions/network-actions.ts';
 import { Segmented } from '../../controls/segmented.tsx';
 import { SessionContext, useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
 import { useComparison } from '../../state/comparison.ts';
 
 export function useIsManual(): boolean {
@@ -30,7 +30,7 @@ export function ModeSwitch(): ReactNode {
         { value: 'manual', content: mode.manual, title: mode.manualMeans },
       ]}
       chosen={isManual ? 'manual' : 'timed'}
-      onChoose={(value) => (value === 'manual') !== isManual && void session.act(command)}
+      onChoose={(value) => (value === 'manual') !== isManual && void giveCommand(session, command)}
     />
   );
 }

@@ -26,6 +26,7 @@ export function GotoDialog({ onClose }: { readonly onClose: () => void }) {
     const found = typeof read === 'string' ? read : placeOfGoal(read, (n) => session.frame(n), head);
     if (typeof found === 'string' || found.type === 'nowhere') return;
     onClose();
+    session.freeze();
     if (found.type !== 'ahead') return session.seek(found.frame);
     const { value } = found.goal;
     if (found.goal.kind === 'step') void session.runTo(value);

@@ -1,5 +1,5 @@
 /** Decides when playback invites the user to try something. */
-import type { Session, SessionState } from '#session';
+import { isPaced, type Session, type SessionState } from '#session';
 import { type Frame, leaderOf } from '#sim';
 import { type Invitation, invitation, joinInvitation, type NarratedRun, type OutcomeText } from '#view/step';
 import type { Catalogue } from '#view/text';
@@ -8,7 +8,7 @@ import type { ShownNarration } from './use-narration.ts';
 
 /** True once playback has nothing more to announce. The headline of an event keeps its own sentence. */
 export function hasRoomToInvite(run: NarratedRun, state: SessionState, outcome: OutcomeText | undefined): boolean {
-  if (!state.playing || !state.byMeaning || !state.telling.calm) return false;
+  if (!isPaced(state) || !state.telling.calm) return false;
   return outcome !== undefined || headlineStep(run, state.telling, state.cursor) === undefined;
 }
 
@@ -31,5 +31,6 @@ export function offerToJoin(session: Session, frame: Frame, { step }: ShownNarra
   const last = session.scenario().acts.at(-1);
   if (last?.command.type !== 'add-machine' || last.after >= frame.number) return undefined;
   const isOtherEvent = step > 0 && session.frame(step).event.type !== 'command';
-  return isOtherEvent && session.store.getState().playing ? undefined : joinInvitation(text, frame);
+  const { playing, isFrozen } = session.store.getState();
+  return isOtherEvent && (playing || isFrozen) ? undefined : joinInvitation(text, frame);
 }

@@ -1,7 +1,7 @@
 /** The narration of a phone or a small embed: the headline, a scene's whole note or as much of a reason as fits, and the buttons. */
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { lettersOf } from '#view/drawing';
-import { pauseAtHeadline } from '../../actions/time/step.ts';
+import { goToHeadline } from '../../actions/time/step.ts';
 import { Button } from '../../controls/button.tsx';
 import { useEscape } from '../../controls/escape-stack.ts';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
@@ -24,7 +24,7 @@ import { StepAnnouncer } from './step-announcer.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { useInvitation } from './use-invitation.ts';
 import { useManualHint } from './use-manual-hint.ts';
-import { isHolding, type ShownNarration, useIntroduction, useNarration } from './use-narration.ts';
+import { type ShownNarration, useIntroduction, useIsOnTheWay, useNarration } from './use-narration.ts';
 import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to fit beside the buttons. */
@@ -43,7 +43,7 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const narration = useNarration();
   const { headline, outcome } = narration;
   const idea = useInvitation(narration);
-  const playing = useSessionState((state) => state.playing);
+  const playing = useSessionState((state) => state.playing || state.isFrozen);
   const { number } = useFrame();
   const { scene } = useScene(number);
   const { place, of, commands: given } = useScenePlace(number);
@@ -58,13 +58,13 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const event = !useIsUprightPhone() && hasNotes && isAtScene ? eventOf(narration) : undefined;
   // The second invitation of a first visit takes the place of Why?.
   const hasTwoInvitations = hasNotes && idea?.act !== undefined && idea.offersCourse && !outcome?.lines.length;
-  const isOnTheWay = useSessionState((state) => isHolding(state) && state.telling.comingScene !== null);
+  const isOnTheWay = useIsOnTheWay();
   const manualHint = useManualHint();
   const [isOpen, setOpen] = useIsReasonOpen();
   const reasonId = useId();
   const toggle = (): void => {
-    // Playback has only headlines.
-    if (!isOpen && playing) pauseAtHeadline(session);
+    // Playback has only headlines, so the reason is that of the step which the headline describes.
+    if (!isOpen && playing) goToHeadline(session);
     setOpen(!isOpen);
   };
   return (

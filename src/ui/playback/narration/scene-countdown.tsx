@@ -1,13 +1,13 @@
 /** A bar that fills while playback holds at a scene, to show that it will continue. */
 import type { ReactNode } from 'react';
+import { isPaced } from '#session';
 import { useSessionState, useText } from '../../session-context.tsx';
 import styles from './scene-countdown.module.css';
-import { isHolding } from './use-narration.ts';
 
 /** `hasLabel`: the line has room for words and a longer bar. */
 export function SceneCountdown({ hasLabel = false }: { readonly hasLabel?: boolean }): ReactNode {
   const { continues } = useText().story.state;
-  const scene = useSessionState((state) => (isHolding(state) ? state.telling.scene : null));
+  const scene = useSessionState((state) => (isPaced(state) ? state.telling.scene : null));
   const tempo = useSessionState((state) => state.tempo);
   if (scene === null) return null;
   return (

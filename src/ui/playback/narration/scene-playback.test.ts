@@ -4,8 +4,7 @@ import { bookmarksOf, PRESETS } from '#scenario';
 import { sampleOf } from '#testkit/sample';
 import { translatedBeats } from '#testkit/scenario/played-preset';
 import { openDesk } from '#testkit/session/session';
-import { heldStep } from '../../actions/time/held-step.ts';
-import { narratedRun, playHeadlines, tellScenes } from './playback.testkit.ts';
+import { playHeadlines, tellScenes } from './playback.testkit.ts';
 
 const breath = { millis: () => 0, pause: () => Promise.resolve() };
 
@@ -49,9 +48,8 @@ test('Pause stays at the scene, and Play then goes on without repeating it', asy
   const { session, pass, scenes, state } = await openPreset('read-index');
   session.play();
   await pass(2_000);
-  expect(heldStep(session, { ...narratedRun(session), scenes })).toBeUndefined();
-  session.pause();
-  expect(state().cursor).toBe(scenes[0].frame);
+  session.freeze();
+  expect(state()).toMatchObject({ cursor: scenes[0].frame, isFrozen: false });
   session.play();
   expect(state().telling).toMatchObject({ scene: null, comingScene: { frame: scenes[1].frame } });
 });

@@ -1,7 +1,7 @@
 /** The narration above the picture: one headline and its reason, and the button that continues. */
 
 import type { ReactNode } from 'react';
-import { isMoving } from '#session';
+import { isPaced, showsPlayback } from '#session';
 import { lettersOf } from '#view/drawing';
 import type { Invitation } from '#view/step';
 import { sentenceOf } from '#view/text';
@@ -26,7 +26,7 @@ import { Upcoming } from './upcoming.tsx';
 import { useIsAtConclusion } from './use-conclusion.ts';
 import { useInvitation } from './use-invitation.ts';
 import { useManualHint } from './use-manual-hint.ts';
-import { isHolding, type ShownNarration, useIntroduction, useNarration } from './use-narration.ts';
+import { type ShownNarration, useIntroduction, useIsOnTheWay, useNarration } from './use-narration.ts';
 import { WhyButtons } from './why-buttons.tsx';
 
 /** A headline with more letters needs smaller type to stay on one line. */
@@ -36,7 +36,7 @@ const LONG_HEADLINE = 52;
 export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
   const { screen } = useText();
   const frame = useFrame();
-  const playing = useSessionState(isMoving);
+  const playing = useSessionState(showsPlayback);
   const narration = useNarration();
   const { outcome, step } = narration;
   const idea = useInvitation(narration);
@@ -101,9 +101,9 @@ interface StepTextProps {
 
 function StepText({ narration, idea, action, links, isDetailed }: StepTextProps): ReactNode {
   const { story, views } = useText();
-  const playing = useSessionState(isMoving);
-  const isLeaping = useSessionState((state) => isHolding(state) && state.telling.leap > 0);
-  const isOnTheWay = useSessionState((state) => isHolding(state) && state.telling.comingScene !== null);
+  const playing = useSessionState(showsPlayback);
+  const isLeaping = useSessionState((state) => state.playing && isPaced(state) && state.telling.leap > 0);
+  const isOnTheWay = useIsOnTheWay();
   const frame = useFrame();
   const { place, of, commands } = useScenePlace(frame.number);
   const { headline, outcome } = narration;

@@ -5,5 +5,5 @@ import { useScenes } from '../../state/scene.ts';
 export function useIsAtConclusion(): boolean {
   const { scenes, tells } = useScenes();
   const last = scenes.length > 1 && tells === Number.MAX_SAFE_INTEGER ? scenes.at(-1) : undefined;
-  return useSessionState(({ playing, cursor }) => !playing && last?.frame === cursor && Boolean(last.note));
+  return useSessionState(({ playing, isFrozen, cursor }) => !playing && !isFrozen && last?.frame === cursor && Boolean(last.note));
 }

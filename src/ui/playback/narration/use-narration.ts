@@ -1,7 +1,7 @@
 /** Chooses the headline and the reason above the picture. */
 
 import { useEffect, useMemo } from 'react';
-import { isMoving, type SessionState } from '#session';
+import { isNarrating, isPaced, showsPlayback } from '#session';
 import type { FrameNumber } from '#sim';
 import { lettersOf } from '#view/drawing';
 import type { OutcomeText, StepSentences } from '#view/step';
@@ -23,16 +23,11 @@ export interface ShownNarration extends StepSentences {
   readonly waitsForReason?: boolean;
 }
 
-/** Headlines are held only during playback at auto speed. */
-export function isHolding({ playing, byMeaning }: SessionState): boolean {
-  return playing && byMeaning;
-}
-
 /** Returns the sentences of the step shown. During playback, a headline stays for as long as it takes to read. */
 export function useNarration(): ShownNarration {
   const session = useSession();
   const narration = useSentences();
-  const isHeld = useSessionState(isHolding);
+  const isHeld = useSessionState(isPaced);
   const reasonLetters = narration.waitsForReason ? lettersOf(narration.reason?.text ?? '') : 0;
   const sentenceLetters = useIntroduction()?.letters ?? reasonLetters;
   const headlineLetters = isHeld ? lettersOf(narration.headline.text) : undefined;
@@ -46,6 +41,11 @@ export function useNarration(): ShownNarration {
   return narration;
 }
 
+/** True while the headline only names the scene to which playback is going. */
+export function useIsOnTheWay(): boolean {
+  return useSessionState((state) => isPaced(state) && state.telling.comingScene !== null);
+}
+
 /** Returns the introduction of a first visit, while it plays. With reduced motion, that run waits at its start. */
 export function useIntroduction(): Introduction | undefined {
   const text = useText();
@@ -53,7 +53,7 @@ export function useIntroduction(): Introduction | undefined {
   const isEtcd = useSetup().algorithm === undefined;
   const moment = useSessionState((state) => {
     if (!isEtcd || !isUntouchedOpening(state)) return undefined;
-    if (!isHolding(state)) return isAtStart ? 'start' : undefined;
+    if (!isPaced(state)) return isAtStart ? 'start' : undefined;
     return state.telling.calm || !isFirstVisit(state) ? undefined : state.telling.moment;
   });
   return moment === undefined ? undefined : introductionAt(moment, text);
@@ -64,8 +64,8 @@ function useSentences(): ShownNarration {
   const text = useText();
   const isStagePending = useIsStagePending();
   const isOpening = useSessionState(({ status }) => status === 'opening') || isStagePending;
-  const held = useSessionState((state) => (isMoving(state) && state.byMeaning ? state.telling : undefined));
-  const playing = useSessionState(isMoving);
+  const held = useSessionState((state) => (isNarrating(state) ? state.telling : undefined));
+  const playing = useSessionState(showsPlayback);
   const current = useFrame();
   const run = narratedRun(session);
   const outcomeStep = held && standingOutcomeStep(run, held, current.number);

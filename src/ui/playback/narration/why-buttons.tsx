@@ -1,11 +1,11 @@
 /** The links from the narration to the Why panel. */
 import type { ReactNode } from 'react';
+import { isPaced } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useText } from '../../session-context.tsx';
 import { askDifference, askWhy } from '../../state/asking.ts';
 import styles from './story.module.css';
 import { useDifference } from './use-difference.ts';
-import { isHolding } from './use-narration.ts';
 
 interface WhyButtonsProps {
   readonly step: FrameNumber;
@@ -22,7 +22,7 @@ export function WhyButtons({ step, decisiveStep, isAfterWhy = false }: WhyButton
   const title = isAfterWhy ? undefined : layout.ask.title;
   const ask = (): void => {
     // A held headline is about an earlier step.
-    if (decisiveStep !== undefined || isHolding(session.store.getState())) session.seek(decisiveStep ?? step);
+    if (decisiveStep !== undefined || isPaced(session.store.getState())) session.seek(decisiveStep ?? step);
     askWhy(session);
   };
   return (

@@ -99,6 +99,7 @@ function Line({ open: { comparison, alignment, story } }: { readonly open: OpenC
   const difference = story === undefined ? comparison.difference() : undefined;
   const value = Math.round(SLIDER_STEPS * scale(placeOf(shown)));
   const seek = ({ currentTarget }: FormEvent<HTMLInputElement>): void => {
+    comparison.sessions[0].freeze();
     const moved = currentTarget.valueAsNumber - value;
     // An arrow key moves the slider by one, which may lie between two positions.
     if (Math.abs(moved) === 1) void comparison.sessions[0].stepToKeyEvent(moved > 0 ? 1 : -1);

@@ -51,7 +51,7 @@ export function StepByKind() {
           <Icon name="forward" size={20} />
         </Button>
       ) : (
-        <Button kind="icon" label={time.stopLooking} onClick={() => session.pause()}>
+        <Button kind="icon" label={time.stopLooking} onClick={() => session.freeze()}>
           <Icon name="stop" size={20} />
         </Button>
       )}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { pauseAtHeadline, stepOnce } from '../../actions/time/step.ts';
-import { playOn } from '../../actions/time/story.ts';
+import { playOrPause } from '../../actions/time/play.ts';
+import { stepOnce } from '../../actions/time/step.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
@@ -32,12 +32,7 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
           <span>{transport.back}</span>
         </Button>
       )}
-      <Button
-        kind={isStory ? 'quiet' : 'strong'}
-        className={styles.play}
-        label={playLabel}
-        onClick={() => (playing ? pauseAtHeadline(session) : playOn(session))}
-      >
+      <Button kind={isStory ? 'quiet' : 'strong'} className={styles.play} label={playLabel} onClick={() => playOrPause(session)}>
         <Icon name={playing ? 'pause' : 'play'} size={18} />
         <span>{playLabel}</span>
       </Button>

@@ -89,8 +89,6 @@ function Skip(): ReactNode {
 function FullRow({ isLong, undo }: { readonly isLong: boolean; readonly undo: ReactNode }): ReactNode {
   const isManual = useIsManual();
   const isCompared = useComparison() !== undefined;
-  // With More detail, the user steps through the effect of a command.
-  const playsOn = !useMoreDetail();
   const hasCommands = !useIsEditorShown();
   return (
     <div className={styles.row}>
@@ -98,7 +96,7 @@ function FullRow({ isLong, undo }: { readonly isLong: boolean; readonly undo: Re
       {isLong && <ModeSwitch />}
       {isLong && !isManual && <SpeedMenu />}
       {isManual ? <WaitingMessageButtons /> : !isCompared && !isLong && <Skip />}
-      {hasCommands && <CommandBar playsOn={playsOn} />}
+      {hasCommands && <CommandBar />}
       {isLong && undo}
     </div>
   );
@@ -114,15 +112,14 @@ const PLACES = {
 function ShortRow(): ReactNode {
   const isManual = useIsManual();
   const isCompared = useComparison() !== undefined;
-  const playsOn = !useMoreDetail();
   const { armed: isDrawing } = useDrawingTool();
   const places = PLACES[useIsEditorShown() ? 'editor' : isManual ? 'manual' : 'timed'];
   return (
     <div className={styles.row}>
       {!isDrawing && <Steps />}
       {!isDrawing && isManual && <WaitingMessageButtons only="deliver" />}
-      <CommandBar playsOn={playsOn} names={places.row}>
-        <MoreMenu passing={<Commands playsOn={playsOn} names={places.repairs} />}>
+      <CommandBar names={places.row}>
+        <MoreMenu passing={<Commands names={places.repairs} />}>
           <StageBar withCommands withPanels />
           <hr />
           <div>
@@ -131,7 +128,7 @@ function ShortRow(): ReactNode {
             {isCompared && <TimeMenu />}
           </div>
           <div>
-            <Commands playsOn={playsOn} names={places.menu} />
+            <Commands names={places.menu} />
             {isManual && <WaitingMessageButtons only="drop" />}
           </div>
         </MoreMenu>

@@ -3,7 +3,7 @@ import { type ReactNode, useContext } from 'react';
 import { type Box, type StagePlan, textWidth, widthOf } from '#view/stage';
 import { TextButton } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { giveAndPlay, useCanGive } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive } from '../../state/allowed-commands.ts';
 import { SideContext } from '../../state/comparison.ts';
 import { useSideBadges } from '../ring/labels/use-side-badges.ts';
 import styles from './board.module.css';
@@ -57,7 +57,7 @@ function Wall({ box, isFirst }: { readonly box: Box; readonly isFirst: boolean }
           title={views.commandKeys.heal}
           data-low=""
           data-paper="no"
-          onClick={() => void giveAndPlay(session, HEAL)}
+          onClick={() => void giveCommand(session, HEAL)}
         >
           {views.shortActs.heal}
         </TextButton>

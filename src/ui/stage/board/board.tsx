@@ -1,7 +1,7 @@
 /** The picture of the cluster: its nodes and their logs, as a ring, as bands or as rows. The plan gives each part its place. */
 
 import { type ReactNode, useEffect } from 'react';
-import { isMoving } from '#session';
+import { showsPlayback } from '#session';
 import type { LogPlace } from '#view/log';
 import type { StagePlan } from '#view/stage';
 import { useReportRows } from '../../actions/drawing-tool.ts';
@@ -105,7 +105,7 @@ export function Board(props: BoardProps): ReactNode {
 /** Where the rows do not all fit, scrolls just far enough from the top to show the row that a paused step is about. */
 function RevealSubject({ plan: { rows }, board }: { readonly plan: StagePlan; readonly board: HTMLElement | null }): null {
   const { subject } = useStep();
-  const playing = useSessionState(isMoving);
+  const playing = useSessionState(showsPlayback);
   const top = rows?.tops[(subject.entries[0]?.node ?? subject.nodes[0] ?? 1) - 1];
   const bottom = playing || top === undefined ? undefined : top + (rows?.sizes.row ?? 0);
   useEffect(() => {

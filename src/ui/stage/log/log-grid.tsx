@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
 import type { Index } from '#raft';
-import { isMoving } from '#session';
+import { showsPlayback } from '#session';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { leadersOf, shownRole, supersedingTerm } from '#view/frame';
 import type { LogAxis, LogGeometry } from '#view/log';
@@ -55,7 +55,7 @@ interface LogGridProps extends GridRoom {
 
 export function LogGrid(props: LogGridProps): ReactNode {
   const step = useStep();
-  const playing = useSessionState(isMoving);
+  const playing = useSessionState(showsPlayback);
   const ofHeadline = useHeadlineIndexes();
   const sheet = <LogSheet {...props} ofHeadline={ofHeadline} step={step} playing={playing} allMarks={useMarks()} lit={useHighlight()} />;
   return useThrottled(sheet, playing && step.frame.nodes.length >= FOLD_FROM ? FOLDED_UPDATE : undefined);

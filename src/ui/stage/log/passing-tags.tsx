@@ -6,6 +6,7 @@ import { columnLeft, hasTwoLines, type LogGeometry, type TagLevel, tagPlace } fr
 import { textWidth } from '#view/stage';
 import { type Mark, type MarkOf, marksOf } from '#view/step';
 import { useText } from '../../session-context.tsx';
+import { useStageScene } from '../../state/stage-scene.ts';
 import styles from './log-marks.module.css';
 import { Tag, tagIn } from './row-end.tsx';
 import { endOf, type GridPlace } from './row-marks.tsx';
@@ -33,6 +34,7 @@ interface PassingTagsProps {
 
 export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): ReactNode {
   const text = useText();
+  const isLaboratory = useStageScene(({ slide, isLesson }) => slide === undefined && !isLesson);
   const { geometry, view } = grid;
   const linesOf = (tag: MarkOf<'tag'>, level: TagLevel, isBrief: boolean): readonly string[] => {
     const lines = isBrief ? (tag.brief?.(text).slice(-1) ?? tag.lines(text).slice(0, 1)) : tag.lines(text).slice(0, 2);
@@ -61,13 +63,18 @@ export function PassingTags({ tags, marks, last, grid }: PassingTagsProps): Reac
     taken: above.length === 0 ? undefined : { from: endOf(grid, Math.min(...above) - 1), to: endOf(grid, Math.max(...above)) },
   };
   const tone = tags[0]?.tone;
-  const place = tagPlace(room, widthAt, tone === 'good' || tone === 'bad');
+  const isVerdict = tone === 'good' || tone === 'bad';
+  const isLastingState = tags[0]?.column === 'state' && tone !== 'subject';
+  // Between the close rows of a small screen, a tag without a frame could belong to the row above it.
+  const keepsToRow = isLastingState && isLaboratory;
+  const inRow = keepsToRow ? tagPlace({ ...room, hasLane: false }, widthAt, isVerdict) : undefined;
+  const place = inRow ?? tagPlace(room, widthAt, isVerdict);
   // The narration says the same.
   if (place === undefined) return null;
   const { from, to, level, isBrief } = place;
   const style = { left: from, width: level === 'lane' ? undefined : to - from, fontSize: geometry.tagFont };
-  // A follower's state can last for many steps, so only its change gets a frame.
-  const isFramed = level === 'lane' && (tags[0]?.column === 'status' || tone === 'subject');
+  // Elsewhere a follower's state gets a frame only when it changes, because it can last for many steps.
+  const isFramed = level === 'lane' && (keepsToRow || tags[0]?.column === 'status' || tone === 'subject');
   return (
     <>
       {isFramed && <span className={styles.owner} style={{ left: view.left, width: view.width }} data-tone={tone} data-part="tag-frame" />}

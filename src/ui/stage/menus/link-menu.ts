@@ -7,7 +7,7 @@ import { linkOf } from '#view/stage';
 import type { MenuItem } from '../../controls/context-menu.tsx';
 import { useTypeName } from '../../controls/notices/type-names.ts';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
-import { useCanGive } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive } from '../../state/allowed-commands.ts';
 import { openTab } from '../../tabs.ts';
 import type { ObjectMenu } from './action-menus.ts';
 
@@ -31,7 +31,7 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): ObjectMenu {
   const hold = linkOf(frame, a, b)?.hold === true || linkOf(frame, b, a)?.hold === true;
   const manner = mannerOf(frame.links, setup, a, b);
   const both = { from: a, to: b, both: true } as const;
-  const giving = (command: Command) => ({ disabled: !canGive(command), run: () => void session.act(command) });
+  const giving = (command: Command) => ({ disabled: !canGive(command), run: () => void giveCommand(session, command) });
   const act = (label: string, command: Command, barLabel?: string): MenuItem => ({ type: 'act', label, barLabel, ...giving(command) });
   const way = (from: NodeId, to: NodeId): MenuItem =>
     act(cut(from, to) ? menu.healWay(from, to) : menu.cutWay(from, to), { type: cut(from, to) ? 'heal' : 'cut', from, to, both: false });
@@ -45,7 +45,7 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): ObjectMenu {
       .map((value) => ({
         label: value === setup[quantity] ? menu.asSetUp(word(value)) : word(value),
         chosen: value === manner[quantity],
-        run: () => void session.act({ type: 'link', ...both, [quantity]: value }),
+        run: () => void giveCommand(session, { type: 'link', ...both, [quantity]: value }),
       })),
   });
   const loses = (from: NodeId, to: NodeId): MenuItem => {
@@ -58,7 +58,7 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): ObjectMenu {
       options: [undefined, ...FILTER_TYPES.filter(nameOf)].map((type) => ({
         label: (type && nameOf(type)) ?? filter.nothing,
         chosen: type === undefined ? lost.length === 0 : lost.includes(type),
-        run: () => void session.act(dropOnly(frame, from, to, type)),
+        run: () => void giveCommand(session, dropOnly(frame, from, to, type)),
       })),
     };
   };

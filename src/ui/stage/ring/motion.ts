@@ -1,10 +1,11 @@
 /**
  * The stage's one animation loop. Parts that move register a painter; the loop calls all of them with the virtual time to show.
- * While playing that is the session's own time; a step by hand, and the return to the step's time after a pause, glide; anything else jumps. At rest nothing runs.
+ * During playback that is the session's own time. A step by hand glides, and so does the return to the step's time when playback stops by
+ * itself. Any other move jumps, and at rest nothing runs.
  */
 
 import { createContext, useContext, useLayoutEffect, useRef } from 'react';
-import { isMoving, type Session } from '#session';
+import { isMoving, isNarrating, type Session } from '#session';
 import type { Frame, VirtualTime } from '#sim';
 import type { Pace } from '#view/stage';
 import { ARRIVAL_TIME, arrival } from '../../state/arrival.ts';
@@ -137,11 +138,12 @@ export class Motion {
     this.#handle = 0;
     if (this.#paintArrival(real)) return;
     const state = this.#session.store.getState();
-    const { cursor, region, byMeaning, telling } = state;
+    const { cursor, region, telling } = state;
     const playing = isMoving(state);
+    const isFrozen = !playing && isNarrating(state);
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
-    const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
+    const target = still && (playing || isFrozen) ? this.#session.frame(cursor).time : this.#session.now();
     if (playing && this.#isSettled && target === this.#shown && cursor === this.#cursor) {
       this.#drawn = real;
       return this.wake();
@@ -155,7 +157,8 @@ export class Motion {
     const hasSought = !playing && this.#pace === 'paused' && (cursor !== this.#cursor || now > this.#shown);
     const hasJumped = !isGliding && (hasSought || (!wasGliding && now < this.#shown));
     if (now !== this.#shown) this.#moved = real;
-    this.#pace = isGliding && !step ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
+    // A frozen picture keeps its pace, because the messages would otherwise move to their places of rest.
+    if (!isFrozen) this.#pace = isGliding && !step ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
     const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(LONGEST_FRAME, real - this.#drawn));
     this.#drawn = real;
     this.#shown = now;
@@ -167,7 +170,7 @@ export class Motion {
     if (!this.#hasOverlay) this.overlay.close();
     else if (!hadOverlay) this.#sprites = new Sprites();
     const latest = playing ? shownFrame(this.#session, cursor, region) : undefined;
-    const [pace, sprites, isHeld] = [this.#pace, this.#sprites, playing && byMeaning && telling.isStill];
+    const [pace, sprites, isHeld] = [this.#pace, this.#sprites, isNarrating(state) && telling.isStill];
     const moment: Moment = { now, still, rushing, pace, isHeld, elapsed, overlay: undefined, sprites, latest, step };
     // A painter may call `repaint`, so the picture counts as settled before they run.
     this.#isSettled = isHeld || pace === 'holding';

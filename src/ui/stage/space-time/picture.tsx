@@ -150,7 +150,7 @@ function dataOf({ target }: MouseEvent | KeyboardEvent): DOMStringMap {
 function activate(session: Session, { step, band, message }: DOMStringMap, bands: readonly Band[]): void {
   const chosen = bands.find(({ after }) => `${after}` === band);
   if (message !== undefined) {
-    session.pause();
+    session.freeze();
     if (!chooseMessage(session, 'deliver', Number(message))) session.select({ type: 'message', message: Number(message) });
   } else if (step !== undefined) goTo(session, Number(step));
   // The earlier steps exceed what one diagram holds, so they get their own.
@@ -159,7 +159,6 @@ function activate(session: Session, { step, band, message }: DOMStringMap, bands
 }
 
 function goTo(session: Session, frame: FrameNumber): void {
-  session.pause();
   session.seek(frame);
   session.select({ type: 'event', frame });
 }

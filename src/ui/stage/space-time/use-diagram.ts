@@ -2,7 +2,7 @@
 
 import { useContext, useMemo, useRef } from 'react';
 import type { Session } from '#session';
-import { isMoving } from '#session';
+import { showsPlayback } from '#session';
 import type { FrameNumber } from '#sim';
 import {
   type Diagram,
@@ -68,7 +68,7 @@ export function useDiagram(): ShownDiagram {
   const scenes = useScenes();
   const options = useDiagramOptions();
   const step = useStep();
-  const isPlaying = useSessionState(isMoving);
+  const isPlaying = useSessionState(showsPlayback);
   const run = narratedRun(session);
   const compared = useContext(SideContext);
   const pairedState = usePairedState(compared?.open);

@@ -8,6 +8,8 @@ export const PRESENT_EN = {
   leave: 'Exit (Esc)',
   next: 'Next scene (→, Page down)',
   previous: 'Previous scene (←, Page up)',
+  play: 'Play (Space)',
+  pause: 'Pause (Space)',
   nextLabel: 'Next',
   previousLabel: 'Previous',
   event: 'Next event (↓)',
@@ -59,6 +61,8 @@ export const PRESENT_EN = {
     buttons: {
       next: 'Next scene',
       previous: 'Previous scene',
+      play: 'Play',
+      pause: 'Pause',
       event: 'Next event',
       skip: 'Skip ahead',
       reset: 'Reset scene',

@@ -15,6 +15,8 @@ export const VIEWS_EN = {
   isolate: 'Isolate the leader',
   restartCrashed: 'Restart a crashed node',
   shortActs: { write: 'Write', read: 'Read', crash: 'Crash', isolate: 'Isolate', partition: 'Partition', heal: 'Heal', restart: 'Restart' },
+  /** The toolbar names its target, because a selected node has buttons with the bare words. */
+  crashLeader: 'Crash leader',
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
   cluster: 'Cluster',
   divider: { label: 'The ring’s share of the stage', hint: 'Drag to resize the ring and the logs. A double click or Enter resets them' },

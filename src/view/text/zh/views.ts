@@ -14,6 +14,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   isolate: '隔离领导者',
   restartCrashed: '重启一个宕机的节点',
   shortActs: { read: '读取', write: '写入', crash: '宕机', isolate: '隔离', partition: '分区', heal: '恢复', restart: '重启' },
+  crashLeader: '领导者宕机',
   commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
   cluster: '集群',
   divider: { label: '节点环占舞台的比例', hint: '拖动以调整节点环和日志的大小；双击或按 Enter 复原' },

@@ -5,7 +5,7 @@ import type { CourseRun, Place } from '#scenario';
 import { SessionContext, useSession, useSessionState } from '../../../session-context.tsx';
 import { Stage } from '../../../stage/stage.tsx';
 import { WithScene } from '../../../state/stage-scene.ts';
-import { playTo, useLessonPace } from '../../lesson/course-run.ts';
+import { playTo } from '../../lesson/course-run.ts';
 import { lessonStill, useOwnSession, usePictureText, useStillScene } from '../../slides/still-stage.tsx';
 import styles from './figure.module.css';
 import type { FigureStop } from './figure-stops.ts';
@@ -42,7 +42,6 @@ function Scene({ run, stop, jumps, onArrive }: LiveRunProps): ReactNode {
   useLayoutEffect(() => {
     if (notice !== null) session.store.setState({ notice: null });
   }, [session, notice]);
-  useLessonPace();
   const still = useStillScene(shown, isHere);
   // A stop's substep belongs to one event, so the events on the way play their own.
   const hasLeft = useSessionState(({ cursor }) => cursor !== shown.frame);

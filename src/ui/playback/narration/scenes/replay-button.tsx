@@ -13,8 +13,8 @@ export function useOffersReplay(): boolean {
   const runId = useSessionState((state) => state.runId);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run has its own opening step.
   const openedAt = useMemo(() => session.store.getState().cursor, [session, runId]);
-  return useSessionState(({ playing, isChanged, isAtStart, cursor }) => {
-    if (!hasScenes || playing || isChanged || isAtStart) return false;
+  return useSessionState(({ playing, isFrozen, isChanged, isAtStart, cursor }) => {
+    if (!hasScenes || playing || isFrozen || isChanged || isAtStart) return false;
     return cursor === openedAt || ownScenesOf(session)?.after(cursor) === undefined;
   });
 }

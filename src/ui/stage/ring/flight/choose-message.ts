@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef } from 'react';
 import type { Session } from '#session';
 import type { MessageId } from '#sim';
 import { useSession } from '../../../session-context.tsx';
-import { isAllowed } from '../../../state/allowed-commands.ts';
+import { giveCommand, isAllowed } from '../../../state/allowed-commands.ts';
 import { stageScene } from '../../../state/stage-scene.ts';
 
 type Choice = 'deliver' | 'drop';
@@ -23,7 +23,7 @@ export function canChooseMessage(session: Session, type: Choice, message: Messag
 /** Returns false, and does nothing, if the message cannot be chosen. */
 export function chooseMessage(session: Session, type: Choice, message: MessageId): boolean {
   const canChoose = canChooseMessage(session, type, message);
-  if (canChoose) void session.act({ type, message });
+  if (canChoose) void giveCommand(session, { type, message });
   return canChoose;
 }
 
@@ -48,7 +48,7 @@ export function useSelectMessage(): SelectMessage {
     (message, isRepeated = false) => {
       // After a delivery, another message may have moved under the pointer.
       if (isRepeated && !isTouch.current && canChooseMessage(session, 'deliver', message)) return;
-      session.pause();
+      session.freeze();
       if (isTouch.current || !chooseMessage(session, 'deliver', message)) session.select({ type: 'message', message });
     },
     [session],

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Index, Message } from '#raft';
 import type { Session } from '#session';
-import { isMoving } from '#session';
+import { isPaced, showsPlayback } from '#session';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { messageShape } from '#view/frame';
 import { type Importance, isWaiting, type MessageContent, messageContent, ownAmong, type WeighedMessage } from '#view/stage';
@@ -26,10 +26,10 @@ export function useContents({ flights, number }: Frame): Contents {
   const [showsHeartbeats] = useHeartbeats();
   const { scene, event, subject, marks, sentences } = useStep();
   const text = useText();
-  const playing = useSessionState(isMoving);
+  const playing = useSessionState(showsPlayback);
   // A story plays at its own pace, without headlines.
   const isStory = useStageScene(({ story }) => story?.isBetweenScenes === true);
-  const moment = useSessionState((state) => (state.playing && state.byMeaning && !isStory ? state.telling.moment : undefined));
+  const moment = useSessionState((state) => (isPaced(state) && !isStory ? state.telling.moment : undefined));
   const isAsking = useIsAsking();
   const { isAboutState, askedMessage, showsMessage } = useFocus() ?? {};
   const asked = flights.find(({ id }) => id === askedMessage);

@@ -1,6 +1,6 @@
 /** The key in a corner of the ring. It names the two marks that have no words of their own: a timer's arc, and a heartbeat's square. */
 import { memo, type ReactNode } from 'react';
-import { isMoving } from '#session';
+import { showsPlayback } from '#session';
 import type { Flight } from '#sim';
 import { type Area, type Size, textWidth } from '#view/stage';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
@@ -37,7 +37,7 @@ export function useRingKeySize(): Size | undefined {
 
 /** A still picture names a heartbeat only if it has one. Playback and the roomy laboratory always do, so that the key does not flicker. */
 export function useNamesHeartbeat(flights: readonly Flight[]): boolean {
-  const playing = useSessionState(isMoving);
+  const playing = useSessionState(showsPlayback);
   const contentOf = useContentOf();
   const isFigure = useStageScene(({ slide, isWatched }) => slide !== undefined || isWatched);
   const isLaboratory = !useIsNarrow() && !isFigure;
