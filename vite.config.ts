@@ -7,6 +7,7 @@ import { defineConfig } from 'vitest/config';
 import { changedClasses } from './scripts/build/changed-classes.mjs';
 import { CHUNK_GROUPS } from './scripts/build/chunk-groups.ts';
 import { compiledAhead } from './scripts/build/compiled-ahead.ts';
+import { FAILED_PRELOADS_HASH, failedPreloads } from './scripts/build/failed-preloads.ts';
 import { playedPresets } from './scripts/build/played-presets.ts';
 import { preloadLinks } from './scripts/build/preload-links.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
@@ -45,6 +46,9 @@ const POLICY = [
   'trusted-types default',
 ].join('; ');
 
+/** Unlike the manual, the page has one inline script. */
+const PAGE_POLICY = POLICY.replace("script-src 'self'", `script-src 'self' ${FAILED_PRELOADS_HASH}`);
+
 /** At build only (the development server works by inline scripts), and of the product only: tests build other pages by this file. */
 const productOnly: Plugin['apply'] = ({ root }, { command }) => command === 'build' && resolve(root ?? '.') === import.meta.dirname;
 
@@ -52,7 +56,7 @@ const contentSecurityPolicy: Plugin = {
   name: 'content-security-policy',
   apply: productOnly,
   transformIndexHtml: () => [
-    { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: POLICY }, injectTo: 'head-prepend' },
+    { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: PAGE_POLICY }, injectTo: 'head-prepend' },
   ],
 };
 
@@ -68,7 +72,7 @@ export default defineConfig({
     versionTag(import.meta.dirname),
     // The manual embeds the page.
     manual(`${POLICY}; frame-src 'self'`),
-    ...[compiledAhead(), playedPresets(), preloadLinks(), ...previews(), notices.main, serviceWorker()].map((plugin) => ({
+    ...[compiledAhead(), playedPresets(), preloadLinks(), failedPreloads(), ...previews(), notices.main, serviceWorker()].map((plugin) => ({
       ...plugin,
       apply: productOnly,
     })),

@@ -8,6 +8,7 @@ import { sampleOf } from '#testkit/sample';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, test } from '../support/test.ts';
 import { ENGINES, type Engine, MISSING, type Place, type Screen } from './engines.ts';
+import { testFailedPreloads } from './failed-preloads.ts';
 import { testGeometry, WINDOWS } from './geometry.ts';
 import { Journey } from './journey.ts';
 
@@ -92,4 +93,6 @@ function journeys(engine: Engine): void {
     expect(await screen.places(places)).toEqual(places);
     expect(await screen.breaches()).toEqual([]);
   });
+
+  if (engine.name === 'WebKit') testFailedPreloads(() => screen);
 }

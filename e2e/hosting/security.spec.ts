@@ -1,4 +1,5 @@
 /** What a page that opens strangers' links must withstand. */
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { BOOKMARK_LENGTH, encodeLink, plainOf } from '#scenario';
 import { DEFAULT_SETUP } from '#sim';
@@ -13,10 +14,12 @@ test('the policy admits only the page’s own files, and the browser refuses mar
 }) => {
   const html = (await (await request.get('./')).text()).replaceAll('&#39;', "'");
   const policy = /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.split('; ');
+  const inlineScripts = Array.from(html.matchAll(/<script>(.*?)<\/script>/gs), ([, source]) => source);
+  expect(inlineScripts).toHaveLength(1);
   expect(policy).toEqual(
     expect.arrayContaining([
       "default-src 'none'",
-      "script-src 'self'",
+      `script-src 'self' 'sha256-${createHash('sha256').update(inlineScripts[0]).digest('base64')}'`,
       "worker-src 'self'",
       "style-src 'self'",
       "connect-src 'none'",

@@ -16,6 +16,13 @@ const TYPES: Readonly<Record<string, string>> = {
   '.webmanifest': 'application/manifest+json',
 };
 
+interface Answer {
+  readonly type: string;
+  readonly body: Buffer | string;
+  readonly isWhole: boolean;
+  readonly isRefused: boolean;
+}
+
 export class StaticSite {
   /** Where the page is; it ends in a slash. */
   readonly url: string;
@@ -23,6 +30,8 @@ export class StaticSite {
   edit: (file: string, text: string) => string = (_file, text) => text;
   /** Files that break off in the middle. */
   breaksOff: (file: string) => boolean = () => false;
+  /** Files whose requests fail, as in an outage of the network. */
+  refuses: (file: string) => boolean = () => false;
   /** Redirects page.html to page, as some hosts do. */
   dropsExtensions = false;
   /** Sends CORS headers, as GitHub Pages does. */
@@ -42,7 +51,8 @@ export class StaticSite {
       if (this.dropsExtensions && /(?<!index)\.html$/.test(url))
         return void response.writeHead(308, { location: url.slice(0, -'.html'.length) }).end();
       void this.#answer(url).then(
-        ({ type, body, isWhole }) => {
+        ({ type, body, isWhole, isRefused }) => {
+          if (isRefused) return void response.destroy();
           // Many hosts answer any page that asks, and say so.
           const header = { 'content-type': type, 'cache-control': 'no-cache', vary: 'Origin', 'content-length': Buffer.byteLength(body) };
           response.writeHead(200, { ...header, ...(this.allowsAnyOrigin && { 'access-control-allow-origin': '*' }) });
@@ -68,7 +78,7 @@ export class StaticSite {
     await closed;
   }
 
-  async #answer(url: string): Promise<{ readonly type: string; readonly body: Buffer | string; readonly isWhole: boolean }> {
+  async #answer(url: string): Promise<Answer> {
     const { pathname } = new URL(url, this.url);
     if (!pathname.startsWith(this.#path)) {
       this.strays.push(pathname);
@@ -79,6 +89,7 @@ export class StaticSite {
     this.asked.push(file);
     const body = await readFile(join(DIST, file));
     const type = TYPES[extname(file)] ?? 'application/octet-stream';
-    return { type, body: /text|json/.test(type) ? this.edit(file, body.toString()) : body, isWhole: !this.breaksOff(file) };
+    const edited = /text|json/.test(type) ? this.edit(file, body.toString()) : body;
+    return { type, body: edited, isWhole: !this.breaksOff(file), isRefused: this.refuses(file) };
   }
 }
