@@ -6,6 +6,7 @@ import { OWN_EN } from '../../src/features/own-raft/text/en.ts';
 import { LESSON_SCREEN } from '../../src/ui/app/screens/own-screens.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header, learn, presenter, teach, transport } from '../support/controls.ts';
+import { duplicate } from '../support/duplicate-tab.ts';
 import { letAllFall } from '../support/handing.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -129,5 +130,14 @@ test('after every screen that shows a run, Laboratory has the user’s run, and 
     await header(page).laboratory.click();
     await expect(cluster.root).toHaveAttribute('data-hash', own);
     await expect(cluster.root).toHaveAttribute('data-can-undo', 'false');
+  });
+  await test.step('a duplicated tab', async () => {
+    await openChallenge(cluster, own);
+    const second = await duplicate(page.context(), page);
+    await header(second.page).laboratory.click();
+    await expect(second.root).toHaveAttribute('data-hash', own);
+    await page.close();
+    await expect(second.page.getByText('The other tab was closed')).toBeVisible({ timeout: 30_000 });
+    await expect(second.root).toHaveAttribute('data-hash', own);
   });
 });

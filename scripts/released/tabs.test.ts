@@ -84,6 +84,19 @@ testFormats([
     means: ['1feaad1e27af96', TITLED_RUN],
   },
   {
+    format: 'the laboratory’s branches, and a save that names its screen',
+    async open() {
+      const { fragment, sessionStorage } = JSON.parse(golden('tab-in-challenge-1.10.0.json'));
+      const screens = testScreens('lesson', { address: sessionStorage['flotilla/laboratory'] });
+      const { session } = await openDesk({ fragment: fragment.split('&lesson=')[0], storage: new FakeStorage(sessionStorage), screens });
+      const challenge = placeOf(session).hash;
+      screens.go('lab');
+      await session.idle();
+      return [challenge, placeOf(session).hash, session.branches().map(({ parted, length }) => parted + length)];
+    },
+    means: ['c7e7cb1722bfc', '1fabcc09f7e798', [41, 115]],
+  },
+  {
     format: 'kept run',
     open: async () => placeOf(await reload(browserProfile('ff16131').tabs[1])),
     means: { cursor: 1_480, head: 1_481, hash: '1718228c629ee' },

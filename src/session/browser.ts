@@ -33,7 +33,7 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
     address,
     screens,
     isNewVisit: isNewVisit(),
-    slot: sharedSlot(saveSlot(storage), lease),
+    slot: sharedSlot(saveSlot(storage), lease, screens?.storedAddress),
     lease,
     loadProgram,
   });

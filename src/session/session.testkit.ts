@@ -1,14 +1,16 @@
 /** A session without a browser: the edges are values, the clock is the test's. */
-import { LocalHost, type NodeOutput } from '#node';
+import { LocalHost, type NodeOutput, type ProgramLoader } from '#node';
 import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
 import { memoryAddress } from './keep/address.ts';
 import type { RunStore } from './keep/kept-runs.ts';
 import { saveSlot } from './keep/saved.ts';
+import { sharedSlot } from './keep/shared-slot.ts';
 import type { SimulatedRun } from './run/simulated-run.ts';
 import { Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
 import type { Screens } from './state/screens.ts';
+import type { Lease } from './workers/lease.ts';
 import type { DiskFiles, MachineRoom } from './workers/machines.ts';
 
 export interface Desk {
@@ -57,6 +59,9 @@ interface DeskOptions {
   readonly room?: MachineRoom;
   readonly breath?: Scheduler;
   readonly screens?: Screens;
+  /** With a lease, the session shares its save with the other tabs of that lease. */
+  readonly lease?: Lease;
+  readonly loadProgram?: ProgramLoader;
 }
 
 export async function openDesk(options: DeskOptions = {}): Promise<Desk> {
@@ -68,6 +73,7 @@ export async function openDesk(options: DeskOptions = {}): Promise<Desk> {
 /** The first run may still be opening. */
 export function beginDesk(options: DeskOptions): Desk {
   const address = memoryAddress(options.fragment ?? '');
+  const slot = saveSlot(options.storage ?? memoryStorage());
   let tick: (realMillis: number) => void = () => {};
   let hide: () => void = () => {};
   const session = new Session({
@@ -86,8 +92,9 @@ export function beginDesk(options: DeskOptions): Desk {
     address,
     screens: options.screens,
     isNewVisit: options.isNewVisit,
-    slot: saveSlot(options.storage ?? memoryStorage()),
-    loadProgram: fetchProgram,
+    slot: options.lease === undefined ? slot : sharedSlot(slot, options.lease, options.screens?.storedAddress),
+    lease: options.lease,
+    loadProgram: options.loadProgram ?? fetchProgram,
   });
   const pass = async (realMillis: number) => {
     for (let left = realMillis; left > 0; left -= 16) {

@@ -14,7 +14,8 @@ import type { Branch } from './history/branches.ts';
 import { type CommandContext, giveCommands } from './history/give-commands.ts';
 import { History } from './history/history.ts';
 import { Keeper } from './keep/keeper.ts';
-import { Links, NotFetched } from './keep/links.ts';
+import { Links } from './keep/links.ts';
+import { NotFetched } from './not-fetched.ts';
 import { linkContentOf, placeOf } from './opening/link-state.ts';
 import { Opener, type OpenOptions } from './opening/opener.ts';
 import { OwnRun } from './opening/own-run.ts';
@@ -69,6 +70,7 @@ export class Session extends RunQueries {
   readonly #history: History;
   readonly #opener: Opener;
   readonly #ownRun: OwnRun;
+  readonly #startup: Startup;
 
   constructor(edges: SessionEdges) {
     super(edges.breath);
@@ -99,11 +101,12 @@ export class Session extends RunQueries {
     const screens = edges.screens ?? ONLY_LABORATORY;
     const ownsRun = (): boolean => this.#ownsRun();
     const shared = { session: this, screens, links: this.#links, keeper: this.#keeper, run, history: this.#history };
-    const ownRun = new OwnRun({ ...shared, runStore: edges.slot.runs, ownsRun }, edges.address.read() !== '');
+    const ownRun = new OwnRun({ ...shared, runStore: edges.slot.runs, loadProgram, ownsRun }, edges.address.read() !== '');
     this.#ownRun = ownRun;
     const opening = { ...shared, edges, player, ownRun, publish };
     this.#opener = new Opener({ ...opening, change: (task) => this.#change(task) });
     const startup = new Startup({ ...opening, opener: this.#opener, ownsRun });
+    this.#startup = startup;
     this.parts = { run, player, stepper: this.#stepper, history: this.#history, queue, scheduler, loadProgram, publish };
     this.#commandContext = { run, player, stepper: this.#stepper, history: this.#history, store, publish };
     this.#unsubscribers = [
@@ -353,12 +356,7 @@ export class Session extends RunQueries {
 
   /** While another tab has this run: goes on here with a copy of it, on disks of its own. */
   takeCopy(): Promise<void> {
-    return this.#queue.enqueue(async () => {
-      if (this.#ownsRun()) return;
-      await this.#edges.lease?.startAnew();
-      update(this.store, { access: 'write' });
-      notify(this.store, 'own-copy', '');
-    });
+    return this.#queue.enqueue(() => this.#startup.takeCopy());
   }
 
   /** The fragment (with `#`) that opens this scenario at a step, with its breakpoints and bookmarks; those with their notes, or without. */
@@ -438,6 +436,7 @@ export class Session extends RunQueries {
   dispose(): void {
     this.store.setState({ playing: false });
     for (const unsubscribe of this.#unsubscribers) unsubscribe();
+    this.#startup.dispose();
     this.#keeper.dispose();
     this.run.dispose();
     this.#edges.lease?.release();
@@ -472,6 +471,7 @@ export class Session extends RunQueries {
   }
 
   #keep(): void {
+    if (!this.#startup.allowsSaving()) return;
     const state = this.store.getState();
     this.#keeper.note({
       ...placeOf(state, this.#player.cursor()),
@@ -481,6 +481,7 @@ export class Session extends RunQueries {
       live: this.run.isHandedOver(),
       branches: this.branches(),
       isChanged: this.#history.isChanged(),
+      screen: this.#ownRun.screenOfRun(),
     });
   }
 

@@ -7,7 +7,7 @@ import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun, OnCancel } from '../run/live-run.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
 import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
-import { NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, trimLost, undo } from './revisions.ts';
+import { lostOfLinks, NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, trimLost, undo } from './revisions.ts';
 import { bookmarksAfterMove, sharedBookmarks } from './scene-rule.ts';
 
 /** A run with its undo steps and its branches. */
@@ -86,6 +86,11 @@ export class History {
 
   isChanged(): boolean {
     return this.#changedRunId === this.#store.getState().runId;
+  }
+
+  /** Returns true until the first run is open. The session has an empty run meanwhile, which is the user's only if they change it. */
+  isStandIn(): boolean {
+    return this.#store.getState().runId === 0 && this.#changedRunId === undefined;
   }
 
   /** Starts, changes or ends a comparison, as one undo step. */
@@ -186,19 +191,12 @@ export class History {
     return this.#branches.list;
   }
 
-  /**
-   * Replaces the history with what a reload keeps: the commands of a changed slide as undo steps, and the branches, latest first.
-   * Links that could not be decoded are skipped.
-   */
+  /** Replaces the history with what a reload keeps: the commands of a changed slide as undo steps, and the branches, latest first. */
   restore(branches: readonly Decoded<LinkContent>[]): void {
     this.#restored = undefined;
     update(this.#store, { replacedCommands: 0 });
     const current = this.current();
-    const lost = branches.toReversed().flatMap((link): readonly Revision[] => {
-      if (!link.ok) return [];
-      const head = link.value.step ?? 0;
-      return [{ ...current, scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: link.value.bookmarks ?? [] }];
-    });
+    const lost = lostOfLinks(branches, current);
     const past = current.original === null ? [] : revisionsOfSlide(current.original, current);
     this.#revisions = { past, future: [], lost };
   }

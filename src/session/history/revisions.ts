@@ -1,5 +1,5 @@
 /** Undo, redo and branches: the scenarios that a person had before, as values. */
-import type { Bookmark, Scenario } from '#scenario';
+import type { Bookmark, Decoded, LinkContent, Scenario } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
 import type { RunPosition } from '../playback/partner.ts';
 import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
@@ -50,6 +50,15 @@ export function record(revisions: Revisions, current: Revision): Revisions {
   const undone = future.filter((each, place) => place === 0 || hasOwnBookmarks(each, future[place - 1] as Revision));
   const added = [...forgotten, ...undone];
   return { past: steps.slice(-REVISIONS_KEPT), future: [], lost: added.length === 0 ? lost : trimLost([...lost, ...added], current) };
+}
+
+/** Turns the saved links of the branches of `current`, latest first, into lost revisions. Links that could not be decoded are skipped. */
+export function lostOfLinks(branches: readonly Decoded<LinkContent>[], current: Revision): readonly Revision[] {
+  return branches.toReversed().flatMap((link): readonly Revision[] => {
+    if (!link.ok) return [];
+    const head = link.value.step ?? 0;
+    return [{ ...current, scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: link.value.bookmarks ?? [] }];
+  });
 }
 
 /** Keeps the latest branches, and the older ones of this run that have bookmarks of their own. */

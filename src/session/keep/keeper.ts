@@ -3,6 +3,7 @@ import type { Bookmark, LinkContent, LinkedLesson, Scenario, SetBreakpoint, Stag
 import type { FrameNumber, VirtualTime } from '#sim';
 import { attemptNow } from '../attempt.ts';
 import type { Branch } from '../history/branches.ts';
+import { NotFetched, untilFetched } from '../not-fetched.ts';
 import type { OriginalSlide } from '../state/store.ts';
 import type { AddressBar } from './address.ts';
 import type { Links } from './links.ts';
@@ -32,6 +33,14 @@ export interface Place {
   readonly original?: OriginalSlide | null;
   /** The user has changed this run, and no other one since. */
   readonly isChanged?: boolean;
+  /** The screen whose run this is; see `Saved`. */
+  readonly screen?: string | undefined;
+}
+
+/** The address of a run at its step, and the links to the ends of its branches. */
+interface RunLinks {
+  readonly address: string;
+  readonly branches: readonly string[];
 }
 
 /** The address may be written once more between the moment at which a reload is asked for and the end of the page. */
@@ -59,13 +68,15 @@ export class Keeper {
   #place: Place | undefined;
   /** The link of a place without a step; encoding waits for the browser's compressor, so it is done once for all places that share it. */
   #link: { readonly of: Place; readonly fragment: string; readonly original: string | undefined } | undefined;
-  /** The links of the branches, each at its end; a little later than the branches themselves. */
-  #branches: readonly string[] = [];
+  /** The links of the branches, each at its end; a little later than the branches themselves. A save without them would drop them. */
+  #branches: readonly string[] | undefined;
   #branchesOf: readonly Branch[] = [];
   #encoding: Promise<void> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The run that stays behind in the browser's history: the next one gets an entry of its own. */
-  #left: Scenario | undefined;
+  /** The run that stays behind in the browser's history: the next one gets an entry of its own. Null if it never opened. */
+  #left: Scenario | null | undefined;
+  /** The codec is being fetched again, after which the place of that moment will be encoded. */
+  #awaitsCodec = false;
   /** Set while the address bar shows a link that cannot be read. `place` is the first place that was noted since. */
   #held: { place?: Place; isLeft?: boolean } | undefined;
   /** The address that is being opened, until its run has a link. That run must not be stored under the name of the previous one. */
@@ -88,6 +99,11 @@ export class Keeper {
     if (place.branches !== this.#branchesOf)
       this.#encoding = Promise.all([this.#encoding, this.#encodeBranches(place.branches)]).then(() => {});
     this.#scheduleFlush();
+  }
+
+  /** Writes nothing until the next `note`, because the save is newer than the run that is shown. */
+  forgetPlace(): void {
+    this.#place = undefined;
   }
 
   #scheduleFlush(): void {
@@ -129,7 +145,7 @@ export class Keeper {
   async turnPage(): Promise<void> {
     await this.#encoding;
     this.flush();
-    this.#left = this.#place?.scenario;
+    this.#left = this.#place?.scenario ?? null;
     if (this.#held !== undefined) this.#held.isLeft = true;
   }
 
@@ -147,12 +163,12 @@ export class Keeper {
    */
   save(): void {
     const fragment = this.#fragment();
-    if (fragment === undefined || this.#place === undefined) return;
-    const { cursor, substep, versusStep, head, now, speed, live } = this.#place;
+    if (fragment === undefined || this.#place === undefined || this.#branches === undefined) return;
+    const { cursor, substep, versusStep, head, now, speed, live, screen } = this.#place;
     // The save has no field for these, so its link carries them.
     const link = (substep ?? versusStep) === undefined ? fragment : withStep(fragment, this.#place);
     const history = { branches: this.#branches, original: this.#link?.original };
-    this.#slot.write({ version: 2, addresses: this.#addresses, link, cursor, head, now, speed, live, ...history });
+    this.#slot.write({ version: 2, addresses: this.#addresses, link, cursor, head, now, speed, live, screen, ...history });
   }
 
   #keepIfChanged(fragment: string, place: Place): void {
@@ -165,13 +181,22 @@ export class Keeper {
     return address?.replace(/[?&]step=.*$/, '') === this.#link?.fragment ? undefined : address;
   }
 
-  /** Returns the address of the present place without its lesson, and writes it nowhere. Undefined if it cannot be made. */
-  async addressOfRun(): Promise<string | undefined> {
+  /**
+   * Returns the links of the present place, without its lesson, and writes them nowhere. Undefined if they cannot be made. While the codec
+   * cannot be fetched, this calls `onWait` and waits for it.
+   */
+  async linksOfRun(onWait: () => void): Promise<RunLinks | undefined> {
     const place = this.#place;
     if (place === undefined) return undefined;
-    const content = { ...linkContentOf(place), lesson: undefined };
-    const fragment = await this.#links.encodeAddress(content, this.#slot.runs, this.#link?.fragment ?? '').catch(() => undefined);
-    return fragment && withStep(fragment, place);
+    const at = this.#link?.fragment ?? '';
+    const encode = async (): Promise<RunLinks | undefined> => {
+      const [fragment, branches] = await Promise.all([
+        this.#links.encodeAddress({ ...linkContentOf(place), lesson: undefined }, this.#slot.runs, at),
+        this.#links.encodeBranches(endsToKeep(place.branches)),
+      ]);
+      return fragment === undefined ? undefined : { address: withStep(fragment, place), branches };
+    };
+    return untilFetched(encode, { onWait }).catch(() => undefined);
   }
 
   /** Returns whether `fragment` is the address of the present place. */
@@ -196,12 +221,7 @@ export class Keeper {
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const [original] = place.original ? await this.#links.encodeBranches([place.original]).catch(() => []) : [];
     const at = this.#turns(place) ? '' : (followed ?? this.#link?.fragment ?? this.#address.read());
-    const fragment = await this.#links.encodeAddress(linkContentOf(place), this.#slot.runs, at).catch(() => {
-      void this.#links
-        .whenAvailable(place.scenario.name)
-        .then(() => (this.#place && sameLink(place, this.#place) ? this.#encode(place) : undefined));
-      return null;
-    });
+    const fragment = await this.#links.encodeAddress(linkContentOf(place), this.#slot.runs, at).catch((error) => this.#retryAfter(error));
     if (fragment === null || this.#place === undefined || !sameLink(place, this.#place)) return;
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
@@ -215,14 +235,22 @@ export class Keeper {
 
   async #encodeBranches(branches: readonly Branch[]): Promise<void> {
     this.#branchesOf = branches;
-    const hasOwnBookmarks = ({ revision, parted }: Branch): boolean => revision.bookmarks.some(({ frame }) => frame > parted);
-    const kept = branches
-      .filter((branch, place) => place < BRANCHES_KEPT || hasOwnBookmarks(branch))
-      .map(({ revision: { scenario, head, bookmarks } }) => ({ scenario, step: head, bookmarks }));
-    const links = await this.#links.encodeBranches(kept).catch(() => []);
-    if (this.#branchesOf !== branches) return;
+    const links = await this.#links.encodeBranches(endsToKeep(branches)).catch((error) => this.#retryAfter(error));
+    if (links === null || this.#branchesOf !== branches) return;
     this.#branches = links;
     this.#scheduleFlush();
+  }
+
+  /** Encodes the place and its branches again once the codec has arrived. Returns null, which stands for a failed encoding. */
+  #retryAfter(error: unknown): null {
+    if (!(error instanceof NotFetched) || this.#awaitsCodec) return null;
+    this.#awaitsCodec = true;
+    void error.whenAvailable().then(() => {
+      this.#awaitsCodec = false;
+      const place = this.#place;
+      if (place !== undefined) this.#encoding = Promise.all([this.#encode(place), this.#encodeBranches(place.branches)]).then(() => {});
+    });
+    return null;
   }
 
   /** Once, until a run is kept again: not after every act. */
@@ -235,6 +263,14 @@ export class Keeper {
     this.#isDisposed = true;
     this.flush();
   }
+}
+
+/** Returns the ends of the branches that a reload brings back: the latest ones, and those with bookmarks of their own. */
+function endsToKeep(branches: readonly Branch[]): readonly LinkContent[] {
+  const hasOwnBookmarks = ({ revision, parted }: Branch): boolean => revision.bookmarks.some(({ frame }) => frame > parted);
+  return branches
+    .filter((branch, place) => place < BRANCHES_KEPT || hasOwnBookmarks(branch))
+    .map(({ revision: { scenario, head, bookmarks } }) => ({ scenario, step: head, bookmarks }));
 }
 
 /** Returns all that a link holds but the step. */

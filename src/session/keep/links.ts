@@ -2,15 +2,10 @@
 import type { ProgramLoader } from '#node';
 import type { Decoded, LinkContent, PresetLookup, RunOptions, Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
-import { Part } from '../part.ts';
-import type { Lease } from '../workers/lease.ts';
+import { fetchCode, untilFetched } from '../not-fetched.ts';
 import type { LinkDecoder, RunStore } from './kept-runs.ts';
 import type * as Codec from './link-codec.ts';
 import { loadedPreset, loadPreset } from './presets.ts';
-import type { Saved, SaveSlot } from './saved.ts';
-
-/** The codec, or code that a preset needs, could not be fetched. The operation had no effect and can be repeated. */
-export class NotFetched extends Error {}
 
 const importCodec = (): Promise<typeof Codec> => import('./link-codec.ts');
 
@@ -32,21 +27,12 @@ interface PresetRun {
   readonly seed: number | undefined;
 }
 
-/** Every method but `whenAvailable` rejects with `NotFetched` if code cannot be fetched. */
+/** Every method rejects with `NotFetched` if code cannot be fetched. Encoding needs only the codec. */
 export class Links {
   readonly #loadProgram: ProgramLoader;
-  /** One retry loop for each link, however many callers wait for it. */
-  readonly #retries = new Map<string, Part<LoadedDecoder>>();
 
   constructor(loadProgram: ProgramLoader) {
     this.#loadProgram = loadProgram;
-  }
-
-  /** Resolves once the codec, and any code that `fragment` needs, has been fetched. Retries for as long as the network is down. */
-  async whenAvailable(fragment: string): Promise<void> {
-    const part = this.#retries.get(fragment) ?? new Part(() => this.#loadFor([fragment]));
-    this.#retries.set(fragment, part);
-    await part.fetch();
   }
 
   /** Decodes a link, or the name of a run that this tab has stored. */
@@ -62,18 +48,18 @@ export class Links {
 
   /** Encodes a run for the address bar; see `encodePlace`. */
   async encodeAddress(content: LinkContent, runs: RunStore | undefined, current: string): Promise<string | undefined> {
-    const { codec, presets } = await this.#load([content.scenario]);
+    const { codec, presets } = await this.#loadEncoder([content]);
     return codec.encodePlace(content, runs, current, presets);
   }
 
   /** Encodes a link that can be shared. */
   async encodeLink(content: LinkContent): Promise<string> {
-    const { codec, presets } = await this.#load([content.scenario]);
+    const { codec, presets } = await this.#loadEncoder([content]);
     return codec.encodeLink(content, presets);
   }
 
   async encodeBranches(branches: readonly LinkContent[]): Promise<readonly string[]> {
-    const { codec, presets } = await this.#load(branches.map(({ scenario }) => scenario));
+    const { codec, presets } = await this.#loadEncoder(branches);
     return codec.encodeEnds(branches, presets);
   }
 
@@ -103,11 +89,17 @@ export class Links {
     const { codec } = await this.#load([]);
     const needs = links.map(codec.needsOfLink);
     const { presets } = await this.#load(needs.map(({ preset, seed }) => ({ name: preset, seed })));
-    return { codec, decode: await codec.loadDecoder(needs, presets).catch(throwNotFetched) };
+    return { codec, decode: await fetchCode(() => codec.loadDecoder(needs, presets)) };
   }
 
-  async #load(runs: readonly PresetRun[]): Promise<LoadedCodec> {
-    try {
+  /** A preset only makes a link shorter. While it cannot be fetched, the link holds the whole run, so that the run is still saved. */
+  #loadEncoder(contents: readonly LinkContent[]): Promise<Pick<LoadedCodec, 'codec' | 'presets'>> {
+    const scenarios = contents.map(({ scenario }) => scenario);
+    return this.#load(scenarios).catch(async () => ({ codec: await fetchCode(importCodec), presets: () => undefined }));
+  }
+
+  #load(runs: readonly PresetRun[]): Promise<LoadedCodec> {
+    return fetchCode(async () => {
       const codec = await importCodec();
       const loaded = await Promise.all(runs.map(({ name, seed }) => loadPreset(name, seed)));
       const sources = loaded.filter((source) => source !== undefined);
@@ -115,17 +107,11 @@ export class Links {
       const programs = needed.flatMap(({ program }) => program ?? []);
       const options: RunOptions = { program: new Set(programs).size > 1 ? Object.assign({}, ...programs) : programs[0] };
       return { codec, options, presets: (id, seed) => loadedPreset(id)?.scenario(seed, options) };
-    } catch (error) {
-      return throwNotFetched(error);
-    }
+    });
   }
 }
 
-function throwNotFetched(cause: unknown): never {
-  throw new NotFetched('The link codec or the code of a preset could not be fetched.', { cause });
-}
-
-/** Returns a function that sends a save to the other tabs, or undefined if the codec cannot be fetched. */
-export async function openSaveLine(own: SaveSlot, lease: Lease): Promise<((saved: Saved) => void) | undefined> {
-  return (await importCodec().catch(() => undefined))?.saveLine(own, lease);
+/** Resolves to a function that sends a save to the other tabs, as soon as the codec can be fetched. */
+export async function openSaveLine(...parts: Parameters<typeof Codec.saveLine>): Promise<ReturnType<typeof Codec.saveLine> | undefined> {
+  return (await untilFetched(() => fetchCode(importCodec)))?.saveLine(...parts);
 }

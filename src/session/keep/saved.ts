@@ -18,6 +18,8 @@ export interface Saved {
   readonly branches?: readonly string[];
   /** The link to a changed slide's original, at its place. */
   readonly original?: string | undefined;
+  /** The screen whose run this is, or the empty string if its name is not known. It is absent for the user's own run. */
+  readonly screen?: string | undefined;
 }
 
 export interface SaveSlot {
@@ -79,6 +81,6 @@ export function isSaved(value: unknown): value is Saved {
   const numbers = [saved.cursor, saved.head, saved.now, saved.speed].every((number) => Number.isFinite(number) && Number(number) >= 0);
   const branches: unknown = saved.branches ?? [];
   const links = Array.isArray(branches) && branches.every((text) => typeof text === 'string');
-  const hasValidOriginal = typeof (saved.original ?? '') === 'string';
-  return saved.version === 2 && hasValidOriginal && texts && numbers && links && typeof saved.live === 'boolean';
+  const hasValidOptions = [saved.original, saved.screen].every((text) => typeof (text ?? '') === 'string');
+  return saved.version === 2 && hasValidOptions && texts && numbers && links && typeof saved.live === 'boolean';
 }

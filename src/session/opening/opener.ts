@@ -56,11 +56,13 @@ interface ReplaceOptions extends OpenOptions {
  * Invariants:
  * - Only the latest request counts. A newer one cancels the build of an earlier one, which then changes nothing.
  * - The open run stays until its replacement has been built, and the store then changes in one batch.
- * - Each replacement is one undo step, unless it gives the stage to another screen (`OwnRun`).
+ * - Each replacement is one undo step, unless it gives the stage to another screen (`OwnRun`), or no run was open.
  */
 export class Opener {
   readonly #context: OpenerContext;
   #requestCount = 0;
+  /** The callers of `whenRequested` that wait for the next request. */
+  readonly #waiting: (() => void)[] = [];
   #lastRunId = 0;
   /** The frame at which the run opened because no step was asked for. It is cleared when the playhead leaves it. */
   #defaultFrame: FrameNumber | undefined;
@@ -223,14 +225,14 @@ export class Opener {
   #enqueueLatest(task: () => Promise<void>): Promise<void> {
     this.#context.run.cancelBuild('outdated');
     this.#requestCount += 1;
-    const isLatest = this.watchForOtherRequests();
-    return this.#context.change(() => (isLatest() ? task() : undefined));
+    const request = this.#requestCount;
+    for (const resolve of this.#waiting.splice(0)) resolve();
+    return this.#context.change(() => (request === this.#requestCount ? task() : undefined));
   }
 
-  /** Returns a function that is true until the next request to open a run. */
-  watchForOtherRequests(): () => boolean {
-    const count = this.#requestCount;
-    return () => count === this.#requestCount;
+  /** Resolves at the next request to open a run. */
+  whenRequested(): Promise<void> {
+    return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
   /** Returns false if the link cannot be read. */
@@ -259,7 +261,7 @@ export class Opener {
     const built = await run.make(scenario, firstFrame, 'keep-partial');
     if (built === undefined) return;
     if (addsBrowserEntry) await keeper.turnPage();
-    const isUndoStep = screen === undefined || ownRun.beforeOpening(screen);
+    const isUndoStep = (screen === undefined || ownRun.beforeOpening(screen)) && !history.isStandIn();
     run.take(built, () => {
       this.#resetChoices(isOtherScenario, options);
       run.restLocally();

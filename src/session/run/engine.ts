@@ -2,6 +2,7 @@
 import { type MemoryHost, type NodeConfig, type Program, type ProgramLoader, singleGroupHost } from '#node';
 import { assert } from '#raft';
 import { type ClusterSetup, Simulation, type World } from '#sim';
+import { NotFetched } from '../not-fetched.ts';
 
 /** Creates the simulation and the in-process nodes of a run. */
 export interface Engine {
@@ -22,8 +23,16 @@ export function singleGroupEngine(program?: Program): Engine {
   };
 }
 
-/** Rejects if the code cannot be fetched; the next call tries again. */
-export async function loadEngine(cluster: ClusterSetup, loadProgram: ProgramLoader): Promise<Engine> {
+/** Rejects with `NotFetched` if the code cannot be downloaded; the next call tries again. */
+export function loadEngine(cluster: ClusterSetup, loadProgram: ProgramLoader): Promise<Engine> {
+  const download = (): Promise<Engine> => importEngine(cluster, loadProgram);
+  return download().catch((error: unknown) => {
+    // A failed import is a TypeError in every browser. Another error, such as a program that this build lacks, would never pass.
+    throw error instanceof TypeError ? new NotFetched(error, download) : error;
+  });
+}
+
+async function importEngine(cluster: ClusterSetup, loadProgram: ProgramLoader): Promise<Engine> {
   if (cluster.regions.length > 0) return (await import('./multi-raft-engine.ts')).MULTI_RAFT_ENGINE;
   return singleGroupEngine(cluster.etcd || cluster.algorithm !== undefined ? await loadProgram(cluster) : undefined);
 }

@@ -88,6 +88,8 @@ export interface SessionState {
   readonly sentenceLetters?: number;
   /** What takes long to open, and how far it is, in frames; null = nothing. `Session.pause` leaves it. */
   readonly opening: Opening | null;
+  /** The run cannot be opened until a failed download succeeds. The session keeps trying, and leaves the save as it is. */
+  readonly awaitsDownload: boolean;
   /** At constant speed: virtual microseconds shown in one real second; 10_000 = "1 s shows 10 ms". */
   readonly speed: number;
   /** The constant speed of a transition to a given frame, which replaces the user's setting; null for any other playback. */
@@ -162,6 +164,7 @@ export function createSessionStore(): SessionStore {
     byMeaning: false,
     tempo: 1,
     opening: null,
+    awaitsDownload: false,
     speed: SPEED.initial,
     goalSpeed: null,
     telling: NO_NARRATION,

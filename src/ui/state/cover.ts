@@ -41,14 +41,24 @@ export async function coverPage(fragment: string, prepare: (session: Session) =>
   const [route, prepared] = [currentRoute(), prepareCover(fragment)];
   if (ownSession === undefined || prepared === undefined) return false;
   const session = openCoveringSession(ownSession, prepared.address, false);
-  await session.idle();
-  const isOpen = await prepare(session);
-  await session.idle();
+  const isOpen = (await opensWithoutWaiting(session)) && (await prepare(session));
+  if (isOpen) await session.idle();
   if (isOpen && route === currentRoute()) {
     replaceCover({ address: prepared.address, session });
     prepared.show();
   } else session.dispose();
   return isOpen;
+}
+
+/** Resolves to false as soon as a download fails. A rule that appeared only after the outage would surprise the user. */
+function opensWithoutWaiting(session: Session): Promise<boolean> {
+  return new Promise((resolve) => {
+    const unsubscribe = session.store.subscribe(({ awaitsDownload }) => awaitsDownload && resolve(false));
+    void session.idle().then(() => {
+      unsubscribe();
+      resolve(true);
+    });
+  });
 }
 
 function replaceCover(next: Cover): void {

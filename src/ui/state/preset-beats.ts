@@ -1,8 +1,8 @@
 /** The beats of the preset that is shown, from its own file: played in the background when somebody presents. They are nobody's bookmarks. */
 
 import { useEffect } from 'react';
-import { type Bookmark, bookmarksOf, loadRunOptions, type Scenario } from '#scenario';
-import { lastCommonFrame, loadedPreset, loadPreset, type Session, whenIdle } from '#session';
+import { type Bookmark, bookmarksOf, loadRunOptions, type PlayablePreset, type RunOptions, type Scenario } from '#scenario';
+import { lastCommonFrame, loadPreset, Part, type Session, whenIdle } from '#session';
 import type { FrameNumber } from '#sim';
 import { laboratoryScenes, type Road, roadOf } from '#view/time';
 import { features } from '../installed-features.ts';
@@ -17,6 +17,11 @@ import { sceneLoading } from './scene.ts';
 interface Known {
   readonly scenario: Scenario;
   readonly beats: readonly Bookmark[];
+}
+
+interface FetchedPreset {
+  readonly preset: PlayablePreset;
+  readonly options: RunOptions;
 }
 
 /** `run` holds the name and the seed for which `preset` was looked up. */
@@ -54,20 +59,24 @@ export function loadPresetBeats(session: Session): Promise<void> {
   return loading.get(session).done;
 }
 
-/** False if the build has computed the scenes, or if there is no such preset. */
-async function needsPlaying(name: string, seed: number): Promise<boolean> {
-  const preset = await loadPreset(name).catch(() => undefined);
-  return preset !== undefined && !preset.isBuiltWith(seed);
+/** Downloads a preset, with the code that plays it unless the build has computed its scenes. Undefined if there is no such preset. */
+async function fetchPreset(name: string, seed: number): Promise<FetchedPreset | undefined> {
+  const preset = await loadPreset(name);
+  if (preset === undefined || preset.isBuiltWith(seed)) return preset && { preset, options: {} };
+  await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
+  const playable = await loadPreset(name, seed);
+  return playable && { preset: playable, options: await loadRunOptions(playable.head(), features().loadProgram) };
 }
 
+/** While the preset cannot be downloaded, the run has no scenes. They are added when the download succeeds. */
 async function learn(session: Session, name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
-  const isPlayed = await needsPlaying(name, seed);
-  if (isPlayed) await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
-  // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
-  const preset = isPlayed ? await loadPreset(name, seed).catch(() => undefined) : loadedPreset(name);
-  const options = preset && isPlayed ? await loadRunOptions(preset.head(), features().loadProgram).catch(() => undefined) : {};
+  const download = async (): Promise<FetchedPreset | undefined> => (stop.aborted ? undefined : fetchPreset(name, seed));
+  const fetched = await download().catch(() => {
+    void new Part(download).fetch().then(() => learn(session, name, seed, language, stop));
+    return undefined;
+  });
   if (stop.aborted) return;
-  const played = preset && options && (await inPieces(preset.playBeats(seed, language, options), () => {}, stop));
+  const played = fetched && (await inPieces(fetched.preset.playBeats(seed, language, fetched.options), () => {}, stop));
   if (stop.aborted) return;
   store.set(session, { run: `${name} ${seed}`, preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
 }

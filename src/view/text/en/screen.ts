@@ -30,6 +30,9 @@ export const SCREEN_EN = {
     text: 'This feature could not be loaded. It will load when the network is back.',
     again: 'Try again',
     needsReload: 'A feature could not be loaded, and needs a reload. That clears the undo history and any unsaved changes.',
+    run: 'A download has failed, but nothing is lost.',
+    runWillOpen: 'The run will open when the network is back.',
+    runNeedsReload: 'Reload the page to open the run.',
   },
   busy: 'Working …',
   openingSoFar: (name: string, made: number, of: number) =>
