@@ -46,7 +46,7 @@ export const header = group({
 
 /** The header's button while the scenario with this title is open. */
 export function scenarioNamed(scope: Scope, title: string): Locator {
-  return scope.getByRole('button', { name: `${top.scenario}: ${title}`, exact: true });
+  return scope.getByRole('button', { name: `${top.scenario}: ${title}, ${top.open}`, exact: true });
 }
 
 /** The card of a page whose title contains this text. */

@@ -6,6 +6,7 @@ import { create } from 'zustand';
 import type { Catalogue } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
+import { isKeyboardInUse } from './state/keyboard-use.ts';
 
 /** The page's own tools, in the order of the Details menu. Each replaces the inspector until it is closed. */
 const PAGE_TOOLS = ['client', 'outcome', 'why', 'rules', 'groups', 'time', 'text'] as const;
@@ -29,8 +30,8 @@ export interface SidePanelState {
   readonly isOpened: boolean;
   /** Whether a node's inspector shows its files. */
   readonly showsDisk: boolean;
-  /** The place that was opened last; a new object for each request. */
-  readonly request: { readonly tab: TabName } | null;
+  /** The place that was opened last; a new object for each request. It takes the focus if the user opened it by keyboard. */
+  readonly request: { readonly tab: TabName; readonly takesFocus: boolean } | null;
 }
 
 const store = create<SidePanelState>(() => ({
@@ -47,9 +48,14 @@ export const sidePanel: () => SidePanelState = store.getState;
 export const onSidePanelChange: (listener: (state: SidePanelState, before: SidePanelState) => void) => () => void = store.subscribe;
 export const changeSidePanel: (changes: Partial<SidePanelState>) => void = store.setState;
 
-/** Shows a place, also where the side panel is closed. */
+/** Shows a place that the user has asked for, also where the side panel is closed. */
 export function openTab(tab: TabName): void {
-  store.setState({ ...changesFor(tab), request: { tab } });
+  store.setState({ ...changesFor(tab), request: { tab, takesFocus: isKeyboardInUse() } });
+}
+
+/** Shows a place that the user has not asked for, as a lesson's step does. The focus stays where it is. */
+export function revealTab(tab: TabName): void {
+  store.setState({ ...changesFor(tab), request: { tab, takesFocus: false } });
 }
 
 function changesFor(tab: TabName): Partial<SidePanelState> {

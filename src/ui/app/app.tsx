@@ -14,6 +14,7 @@ import { SessionContext, useSession, useText } from '../session-context.tsx';
 import { coveringSession } from '../state/cover.ts';
 import { useMoreDetail } from '../state/layout.ts';
 import { useIsOwnRun } from '../state/open-lesson.ts';
+import { usePageName } from '../state/page-name.ts';
 import { pendingStage, useIsStagePending } from '../state/pending-stage.ts';
 import { AfterRing, RingFirst } from '../state/ring-first.tsx';
 import styles from './app.module.css';
@@ -130,7 +131,8 @@ function PageScreen(): ReactNode {
 
 function useDocumentTitle(screen: FeatureScreen): void {
   const { screen: words, language } = useText();
-  const title = screen === LAB_SCREEN ? words.pageTitle : `${screen.title[language]} · ${words.name}`;
+  const name = usePageName() ?? screen.title[language];
+  const title = screen === LAB_SCREEN ? words.pageTitle : `${name} · ${words.name}`;
   useEffect(() => {
     document.title = title;
   }, [title]);

@@ -1,5 +1,7 @@
 /** The narration of each run, under its stage. At the harm and at the outcomes, its result takes that place. */
+
 import type { ReactNode } from 'react';
+import { showsPlayback } from '#session';
 import type { Side } from '#sim';
 import { secondRunNotes } from '#view/compare';
 import { stepAt } from '#view/step';
@@ -113,7 +115,9 @@ function Narration({ title, position, isBeforeDifference }: NarrationProps): Rea
   const omitsOutcome = isBeforeDifference && usual.outcome !== undefined;
   const { headline, reason, event, outcome } = omitsOutcome ? stepAt(runWithoutScenes(session), step.frame.number).sentences(text) : usual;
   const detail = outcome?.lines.length ? (event ?? reason) : (reason ?? event);
-  const spoken = [`${title}:`, headline.text, position && detail?.text].filter(Boolean).join(' ');
+  const isOfPlayback = useSessionState(showsPlayback);
+  const hasTime = !isOfPlayback || played.waitsForReason || outcome !== undefined;
+  const spoken = [`${title}: ${headline.text}`, (hasTime && detail?.text) || ''];
   return (
     <>
       <h3>

@@ -2,6 +2,7 @@
 
 import { useEffect } from 'react';
 import { currentRoute } from '#page/route.ts';
+import { watchKeyboardUse } from '../state/keyboard-use.ts';
 import { focusContent, reveal } from './offer-focus.ts';
 
 const FOCUSABLE = 'button:enabled, a[href], input:enabled, select:enabled, textarea:enabled, summary, [tabindex="0"]';
@@ -23,13 +24,15 @@ export function useKeepFocus(): void {
         if (!isLost || (document.activeElement !== document.body && document.activeElement !== control)) return;
         // Around a dialog there is only the whole page, whose first button would take the next Space.
         const hasLeftDialog = ancestors.some((ancestor) => ancestor instanceof HTMLDialogElement && !ancestor.open);
-        if (currentRoute().screen === screen && !hasLeftDialog) focusNear(ancestors);
+        if (control.matches('[data-moves-run="play"]')) focusPlayback();
+        else if (currentRoute().screen === screen && !hasLeftDialog) focusNear(ancestors);
         else focusScreen();
       };
       timers = CHECKS.map((delay) => setTimeout(check, delay));
     };
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
+    watchKeyboardUse(listening.signal);
     // Enter presses a button when the key goes down, and Space when it comes up.
     document.addEventListener('keydown', watch, options);
     document.addEventListener('keyup', (event) => event.key === ' ' && watch(event), options);
@@ -46,6 +49,13 @@ export function focusScreen(): void {
   focusContent(
     document.querySelector<HTMLElement>('[data-part="stage"]:not(figure *, [data-part="easel"] *)') ?? document.querySelector('main'),
   );
+}
+
+/** Focuses Pause, or else the stage, so that Space pauses the playback that a button has started. */
+function focusPlayback(): void {
+  const button = document.querySelector<HTMLElement>('[data-part="play"]');
+  button?.focus({ preventScroll: true });
+  if (document.activeElement !== button) focusScreen();
 }
 
 /** Focuses the outcome that replaced the control, or else the first control inside the nearest ancestor that still has one. */

@@ -13,16 +13,18 @@ import { hasMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { isPresenting } from '../state/presenting.ts';
 import { describeStep } from '../state/step.ts';
-import { changeSidePanel, closeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
+import { changeSidePanel, closeSidePanel, featureOf, revealTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
+import { usePanelFocus } from './panel-focus.ts';
 
 const LINKED_TAB = TAB_NAMES.find((tab) => tab === pageParameter('tab'));
-if (LINKED_TAB !== undefined) openTab(LINKED_TAB);
+if (LINKED_TAB !== undefined) revealTab(LINKED_TAB);
 const LINKED_REQUEST = sidePanel().request;
 
 const handled = new WeakSet<object>();
 
 export function useFollowTabs(session: Session): void {
   useCloseForLesson();
+  usePanelFocus();
   const request = useSidePanel((state) => state.request);
   useEffect(() => {
     if (request === null || handled.has(request)) return;

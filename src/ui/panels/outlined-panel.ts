@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useSession } from '../session-context.tsx';
 import { isPresenting } from '../state/presenting.ts';
 import { outlinedPanel, useStageScene } from '../state/stage-scene.ts';
-import { closeSidePanel, openTab } from '../tabs.ts';
+import { closeSidePanel, revealTab } from '../tabs.ts';
 
 /** Opens the panel that the scene points at, for as long as it does. */
 export function useOutlinedPanel(): void {
@@ -10,7 +10,7 @@ export function useOutlinedPanel(): void {
   const panel = useStageScene(({ outlined }) => outlinedPanel(outlined));
   useEffect(() => {
     if (panel === undefined || isPresenting()) return undefined;
-    openTab(panel);
+    revealTab(panel);
     return () => {
       closeSidePanel();
       session.select(null);

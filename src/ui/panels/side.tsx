@@ -64,6 +64,7 @@ export function Side({ isSheet, hasEvents, canClose, hasTabs = true }: SideProps
         id="side-pane"
         className={styles.pane}
         role="tabpanel"
+        tabIndex={-1}
         aria-label={tabTitle(text, pane === 'inspector' ? (tool ?? 'details') : pane)}
       >
         <Throttled rate={isLarge ? 'slow' : 'medium'}>
@@ -102,13 +103,6 @@ function Inspector(): ReactNode {
   const session = useSession();
   const hasSceneList = useHasSceneList();
   const hasSelection = useSessionState(() => hasInspectedSelection(session));
-  const box = useRef<HTMLDivElement>(null);
-  const request = useSidePanel((state) => state.request);
-  // The control that opened a tool is often gone, and the focus with it.
-  useEffect(() => {
-    if (request !== null && document.activeElement === document.body && navigator.userActivation?.isActive)
-      box.current?.focus({ preventScroll: true });
-  }, [request]);
   const selectedType = useSessionState(({ selection }) => selection?.type);
   // Other contents begin at the top. Two objects of one kind keep the scroll position, so that they can be compared.
   const contents = tool ?? (hasSelection ? selectedType : 'cluster');
@@ -123,7 +117,7 @@ function Inspector(): ReactNode {
         </div>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
-      <div key={contents} ref={box} className={styles.body} tabIndex={0}>
+      <div key={contents} className={styles.body} tabIndex={0}>
         <PartBoundary>{tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <ClusterPanel />}</PartBoundary>
       </div>
     </>

@@ -18,6 +18,8 @@ export interface SlideLayout {
   readonly showsProgress: boolean;
   /** The logs take the larger share of the stage. */
   readonly hasLargeLogs: boolean;
+  /** No lesson has composed this picture, so it adds the progress that the presenter asks for, or that a repair needs. */
+  readonly isImprovised?: boolean;
 }
 
 /** Returns whether a challenge allows a command. */

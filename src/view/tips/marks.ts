@@ -78,13 +78,18 @@ function messageTip(id: number, { frame, text }: Seen): Tip | undefined {
   return flight && flightTip(flight, text);
 }
 
-export function flightTip({ message, status }: Flight, text: Catalogue): Tip {
+export function flightTip(flight: Flight, text: Catalogue): Tip {
   const { tips, screen } = text;
-  const { from, to, entries } = message;
-  const written = entries.map((entry) => cellText(text, entry)).join(', ');
-  const title = screen.stage.messageName(text.messageName(namedType(message)), from, to, written);
+  const { message, status } = flight;
+  const title = flightTitle(flight, text);
   const says = messageSentence(message, text);
   return { title, text: status === 'flying' ? says : screen.sentences([says, tips.status[status]]) };
+}
+
+/** Names a message with its sender, its receiver and the entries that it carries. */
+export function flightTitle({ message }: Flight, text: Catalogue): string {
+  const written = message.entries.map((entry) => cellText(text, entry)).join(', ');
+  return text.screen.stage.messageName(text.messageName(namedType(message)), message.from, message.to, written);
 }
 
 function noteSentences({ id }: NodeView, { marks = [], text }: Seen): readonly string[] {

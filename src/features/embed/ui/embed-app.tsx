@@ -86,7 +86,7 @@ function Play() {
   const { transport } = useText().screen;
   const playing = useSessionState((state) => state.playing);
   return (
-    <Button kind="strong" label={playing ? transport.pause : transport.play} onClick={() => playOrPause(session)}>
+    <Button kind="strong" label={playing ? transport.pause : transport.play} data-part="play" onClick={() => playOrPause(session)}>
       <Icon name={playing ? 'pause' : 'play'} size={20} />
     </Button>
   );

@@ -11,7 +11,7 @@ import cards from './card.module.css';
 import { type HallScene, useHallScene } from './hall.ts';
 import { useSlideNarration } from './playback-words.ts';
 import styles from './present.module.css';
-import { outcomeWithLines, SlideOutcome } from './slide-outcome.tsx';
+import { outcomeWithLines, SlideNarrationAnnouncer, SlideOutcome } from './slide-outcome.tsx';
 
 export function HallWords() {
   const { screen } = useText();
@@ -41,11 +41,18 @@ function Narration(): ReactNode {
   // At a constant speed, as between two stops, the sentences would pass too quickly to be read.
   const isHurrying = useSessionState((state) => state.playing && !isPaced(state));
   const outcome = outcomeWithLines(narration);
-  if (outcome !== undefined) return <SlideOutcome outcome={outcome} />;
+  const sentences = isHurrying ? [] : [reason?.text, event?.text ?? skipped];
   return (
     <>
-      <SlideTitle as="p" text={headline.text} isPassing={isOnTheWay} />
-      {!isHurrying && <p className={styles.sentence}>{[reason?.text, event?.text ?? skipped].filter(Boolean).join(' ')}</p>}
+      {outcome === undefined ? (
+        <>
+          <SlideTitle as="p" text={headline.text} isPassing={isOnTheWay} />
+          {!isHurrying && <p className={styles.sentence}>{sentences.filter(Boolean).join(' ')}</p>}
+        </>
+      ) : (
+        <SlideOutcome outcome={outcome} />
+      )}
+      <SlideNarrationAnnouncer narration={narration} sentences={sentences} />
     </>
   );
 }

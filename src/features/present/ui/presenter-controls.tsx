@@ -17,10 +17,11 @@ import {
   useIsFreePlay,
   useIsOwnRun,
 } from '#ui/kit/free-play.ts';
+import { giveCommand, useCanGive } from '#ui/kit/run.ts';
 import { stopPresenting, toggleFullScreen, useFullScreenRefused } from '#ui/kit/screens.ts';
 import type { DeckPlace } from '#ui/kit/slides.ts';
 import { ViewSwitch } from '#ui/kit/stage.tsx';
-import { useSessionState, useText } from '#ui/session-context.tsx';
+import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { useHallScene } from './hall.ts';
 import styles from './present.module.css';
 import { RuleItems, SlideRules } from './slide-rules.tsx';
@@ -71,7 +72,7 @@ export function PresenterControls({ place, blocked, ...tools }: PresenterControl
           <Icon name="forward" size={22} />
         </Button>
         <Menu label={present.more} title={present.more} name="present" tone="bare" opensUp face={<Icon name="more" size={22} />}>
-          <Tools {...tools} />
+          <Tools {...tools} takesCommands={!isDeciding} />
           {part !== undefined && part.type !== 'slide' && <RuleItems part={part} />}
           {place !== undefined && <PartList place={place} />}
         </Menu>
@@ -101,7 +102,7 @@ function PlayButton({ hasRun, onClick }: { readonly hasRun: boolean; readonly on
   const { present } = useText();
   const action = useSessionState(({ playing }) => (playing ? 'pause' : 'play'));
   return (
-    <Button kind="plain" className={styles.step} label={present[action]} disabled={!hasRun} onClick={onClick}>
+    <Button kind="plain" className={styles.step} label={present[action]} data-part="play" disabled={!hasRun} onClick={onClick}>
       <Icon name={action} size={22} />
     </Button>
   );
@@ -119,7 +120,7 @@ function PartList({ place: { deck, position } }: { readonly place: DeckPlace }):
   );
 }
 
-function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
+function Tools({ show, hasRun, onSpeaker, takesCommands }: ToolsProps & { readonly takesCommands: boolean }): ReactNode {
   const { present, views } = useText();
   return (
     <>
@@ -128,6 +129,7 @@ function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
         <>
           <Tool icon="next" label={present.event} onClick={show.acts.event} />
           <Tool icon="undo" label={present.reset} onClick={show.acts.reset} />
+          {takesCommands && <AddNode />}
           <ModeSwitch />
           <CompareButton />
           <ViewSwitch />
@@ -144,6 +146,14 @@ function Tools({ show, hasRun, onSpeaker }: ToolsProps): ReactNode {
       <p className={styles.hint}>{present.laser}</p>
     </>
   );
+}
+
+function AddNode(): ReactNode {
+  const session = useSession();
+  const { addNode } = useText().top.command;
+  const command = { type: 'add-machine' } as const;
+  if (!useCanGive()(command)) return null;
+  return <Tool icon="plus" label={addNode} onClick={() => void giveCommand(session, command)} />;
 }
 
 interface ToolProps {

@@ -4,11 +4,11 @@ import type { ReactNode } from 'react';
 import { isNarrating } from '#session';
 import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
 import { useScene, useScenePlace } from '#ui/kit/run.ts';
-import { SceneCountdown, StepAnnouncer, useIsOnTheWay } from '#ui/kit/stage.tsx';
+import { SceneCountdown, useIsOnTheWay } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
 import { useSlideNarration } from './playback-words.ts';
 import styles from './present.module.css';
-import { outcomeWithLines, SlideOutcome } from './slide-outcome.tsx';
+import { outcomeWithLines, SlideNarrationAnnouncer, SlideOutcome } from './slide-outcome.tsx';
 
 interface SceneWordsProps {
   /** With a speaker window, the notes of the user's own scenes are shown only there. */
@@ -21,7 +21,7 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const frame = useFrame();
   const narration = useSlideNarration();
   const isOnTheWay = useIsOnTheWay();
-  const { headline, reason, event, skipped, step } = narration;
+  const { headline, reason, event, skipped } = narration;
   const outcome = outcomeWithLines(narration);
   const isNotePrivate = useSessionState(({ bookmarks }) => bookmarks.length > 0) && hasSpeakerWindow;
   const { scene } = useScene(frame.number);
@@ -45,7 +45,7 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
           <SceneCountdown />
         </SlidePlace>
       )}
-      <StepAnnouncer narration={outcome === undefined ? { headline, reason: line, skipped: time, step } : narration} />
+      <SlideNarrationAnnouncer narration={narration} sentences={[line?.text, time]} />
     </section>
   );
 }

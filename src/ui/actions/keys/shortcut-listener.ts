@@ -43,7 +43,7 @@ function useStageEscape(session: Session): void {
   };
   // The view that a slide prescribes is the slide itself.
   const hasEnteredNode = (): boolean => nodeInside(session) > 0 && (state().view !== null || !isPresenting());
-  useEscape('text-field', dropFocus, () => isTextField(document.activeElement));
+  useEscape('text-field', leaveField, () => isTextField(document.activeElement));
   useEscape(
     'tool',
     () => dropDrawingTool(session),
@@ -52,6 +52,13 @@ function useStageEscape(session: Session): void {
   useEscape('inside', () => leaveInside(session), hasEnteredNode);
   useEscape('selection', deselect, () => state().selection !== null);
   useEscape('focus', dropFocus);
+}
+
+/** In a panel, the focus goes to the panel itself, so that Tab continues from there. */
+function leaveField(): void {
+  const panel = document.activeElement?.closest<HTMLElement>('#side-pane');
+  if (panel) panel.focus({ preventScroll: true });
+  else dropFocus();
 }
 
 function dropFocus(): void {

@@ -8,7 +8,7 @@ import { giveCommand } from '../../state/allowed-commands.ts';
 import { comparisonState } from '../../state/comparison.ts';
 import { sceneLoading } from '../../state/scene.ts';
 import { narratedRun } from '../../state/step.ts';
-import { openTab } from '../../tabs.ts';
+import { revealTab } from '../../tabs.ts';
 import { waitingMessages } from './step.ts';
 
 /** The notices of a search that cannot go on. Any other says that something has interrupted it. */
@@ -35,7 +35,7 @@ export async function skipToOutcome(session: Session): Promise<void> {
   const hasEnded = cursor === head && (notice === null ? shown().manual !== undefined : END_NOTICES.includes(notice.code));
   if (!hasEnded || OUTCOMES.at(narratedRun(session), cursor) !== undefined) return;
   if (notice?.code === 'not-within') session.dismissNotice();
-  openTab('outcome');
+  revealTab('outcome');
 }
 
 async function skipToOutcomes(comparison: Comparison): Promise<void> {

@@ -20,7 +20,7 @@ export function ScenarioButton() {
     <button
       type="button"
       className={styles.scenario}
-      aria-label={label}
+      aria-label={`${label}, ${top.open}`}
       aria-haspopup="dialog"
       title={summary === '' ? label : summary}
       onClick={() => openDialog('scenarios')}

@@ -46,15 +46,16 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
   const comparison = useComparison();
   // The leader's bookkeeping would distract from a rule that is not about it.
   const hidesProgress = useStoryPicture()?.topics.includes('progress') === false;
-  useShowScene({ slide: { showsProgress: showsProgress && !hidesProgress, hasLargeLogs } });
+  // A lesson's scene describes its comparison itself.
+  const isOwnRun = [useLesson().open === null, useIsFreePlay()].includes(true);
+  const isImprovised = isOwnRun && comparison?.story === undefined;
+  useShowScene({ slide: { showsProgress: showsProgress && !hidesProgress, hasLargeLogs, isImprovised } });
   // A slide shows only a panel that the presenter opens on it.
   useLayoutEffect(closeSidePanel, []);
   const hasPanel = useSidePanel(({ isOpened }) => isOpened);
   const hasSelection = useSessionState(({ selection }) => selection !== null);
   const hasDetails = useSidePanel(({ pane, tool }) => pane === 'inspector' && tool === null) && hasSelection;
   const [box, { width, height }] = useBox();
-  // A lesson's scene describes its comparison itself.
-  const isOwnRun = [useLesson().open === null, useIsFreePlay()].includes(true);
   const comparedHeight = Math.max(COMPARED.height, useStackedHeight() + (isOwnRun ? COMPARED.captions : 0));
   const wanted = Math.max(MIN_SCALE, height / LAYOUT.height) * (useIsCrowded() && comparison === undefined ? CROWDED.factor : 1);
   const single = Math.min(wanted, width / LAYOUT.min.width, height / LAYOUT.min.height);
@@ -74,7 +75,7 @@ export function SlideStage({ showsProgress, hasLargeLogs }: SlideLayout): ReactN
         <div className={styles.scaled} data-upright={isUpright} style={{ width: size, height: size, transform: `scale(${scale})` }}>
           {comparison === undefined ? (
             <ViewBoundary>
-              <Stage panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
+              <Stage hasDivider panel={!isUpright && panel} hasSheet={hasPanel && !isUnderLogs} />
             </ViewBoundary>
           ) : (
             <ViewBoundary>

@@ -25,7 +25,7 @@ import { useIsNarrow, useIsPhone, useIsWide, useLayoutName } from '../../state/l
 import { allowsFreePlay, useIsOwnRun, useLesson } from '../../state/open-lesson.ts';
 import { useIsStagePending } from '../../state/pending-stage.ts';
 import { useHidesLogs, useSceneAttributes, useStageScene } from '../../state/stage-scene.ts';
-import { changeSidePanel, isLongTool, openTab, sidePanel, useSidePanel } from '../../tabs.ts';
+import { changeSidePanel, isLongTool, revealTab, sidePanel, useSidePanel } from '../../tabs.ts';
 import { Caption } from './caption.tsx';
 import { ViewBoundary } from './view-boundary.tsx';
 import { useViewParameter } from './view-parameter.ts';
@@ -160,12 +160,13 @@ function Diagram(): ReactNode {
 }
 
 function EventsColumn(): ReactNode {
+  const { tabs } = useText().layout;
   return (
-    <div className={styles.events} data-part="events" data-paper="no">
+    <section className={styles.events} aria-label={tabs.events} tabIndex={-1} data-part="events" data-paper="no">
       <PartBoundary>
         <Events />
       </PartBoundary>
-    </div>
+    </section>
   );
 }
 
@@ -239,7 +240,7 @@ function useFeatureOfRun(hasPanels: boolean): void {
       const feature = features().all.find(({ opensFor }) => opensFor !== undefined && setup[opensFor] !== undefined);
       if (feature === undefined || currentRoute() !== route || session.setup() !== setup) return;
       const [screen] = feature.screens ?? [];
-      if (screen === undefined) openTab(feature.id as FeatureId);
+      if (screen === undefined) revealTab(feature.id as FeatureId);
       else navigate({ screen: screen.name }, { replace: true });
     });
   }, [session, setup, route, hasPanels]);

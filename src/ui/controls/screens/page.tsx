@@ -2,6 +2,7 @@
 import { type ComponentProps, Fragment, type ReactNode } from 'react';
 import { useText } from '../../session-context.tsx';
 import { useHasRoomForContents } from '../../state/layout.ts';
+import { useNamePage } from '../../state/page-name.ts';
 import { Contents, ContentsButton } from './contents.tsx';
 import styles from './page.module.css';
 import { type LinkTarget, PageLink } from './page-link.tsx';
@@ -19,7 +20,7 @@ interface PageHeadProps {
 }
 
 interface PageProps extends PageHeadProps, Omit<ComponentProps<typeof ScreenPage>, 'title' | 'label'> {
-  /** The accessible name; by default the title. */
+  /** The accessible name. By default it is the title, which then also names the browser's tab. */
   readonly label?: string;
   /** `ContentsGroup`s. In a narrow window they open from a button. */
   readonly contents?: ReactNode;
@@ -42,6 +43,7 @@ export function Page({
 }: PageProps): ReactNode {
   const hasRoom = useHasRoomForContents();
   const name = label ?? (typeof title === 'string' ? title : '');
+  useNamePage(label === undefined ? name || undefined : undefined);
   return (
     <div className={styles.layout} data-density="roomy">
       {contents !== undefined && hasRoom && <Contents className={styles.side}>{contents}</Contents>}

@@ -27,7 +27,6 @@ export function ChapterPage({ chapter }: { readonly chapter: Chapter }): ReactNo
   const outline = useChapterOutline(chapter.id);
   return (
     <Page
-      label={text.course.course}
       above={<ChapterFacts chapter={chapter} />}
       title={title}
       lead={about}

@@ -110,7 +110,7 @@ function FurtherPage({ name }: { readonly name: FurtherPart }): ReactNode {
   const { course: words } = useText();
   const lead = name === 'etcd' ? words.aboutEtcd : words.aboutFurther[name];
   return (
-    <Page label={words.course} title={words.sections[name]} lead={lead} contents={<CourseContents open={name} />}>
+    <Page title={words.sections[name]} lead={lead} contents={<CourseContents open={name} />}>
       {name === 'practice' && <PracticeCards />}
       {name === 'etcd' && <ChapterCards chapters={ETCD_CHAPTERS} />}
       {name === 'challenges' && (

@@ -24,7 +24,6 @@ export function SummaryPage(): ReactNode {
   const page = useIsPrinting() ? printedPage : '';
   return (
     <Page
-      label={words.course}
       title={words.summary.title}
       actions={<Button onClick={() => window.print()}>{words.summary.print}</Button>}
       contents={<CourseContents open={SUMMARY} />}

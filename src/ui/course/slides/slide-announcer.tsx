@@ -10,7 +10,8 @@ export function SlideAnnouncer({ parent, slide }: { readonly parent: RefObject<H
   // biome-ignore lint/correctness/useExhaustiveDependencies: another slide has another element.
   useEffect(() => {
     const element = parent.current?.closest<HTMLElement>('[data-spoken]') ?? parent.current?.querySelector<HTMLElement>('[data-spoken]');
-    const read = (): void => setText(element?.innerText ?? '');
+    // The narration between two stops has a live region of its own.
+    const read = (): void => setText(element?.dataset.narrates === 'true' ? '' : (element?.innerText ?? ''));
     const observer = new MutationObserver(read);
     if (element) observer.observe(element, { childList: true, characterData: true, subtree: true });
     read();

@@ -1,6 +1,6 @@
 /** The commands, in the same order in the laboratory and in Present. Those that a challenge forbids are absent. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Frame } from '#sim';
 import { actText, isDown } from '#view/step';
 import type { Catalogue } from '#view/text';
@@ -13,6 +13,7 @@ import { Button } from '../../controls/button.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Menu } from '../../controls/menu.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { isKeyboardInUse } from '../../state/keyboard-use.ts';
 import { doAct } from '../narration/acts.ts';
 import styles from './command-bar.module.css';
 import { useOfferedCommands } from './offered.ts';
@@ -116,8 +117,11 @@ function CommandMenu({ name }: { readonly name: keyof typeof MENU_ITEMS }): Reac
 }
 
 function DrawingHint(): ReactNode {
-  const { draw } = useText().network;
-  return useIsPicking() ? draw.pick : draw.hint;
+  const { network, screen, layout } = useText();
+  const { draw } = network;
+  const [isByKey] = useState(isKeyboardInUse);
+  const hint = useIsPicking() ? draw.pick : draw.hint;
+  return isByKey ? screen.sentences([hint, draw.byKeyboard(layout.tabs.groups)]) : hint;
 }
 
 /** Replace the commands while a partition is being drawn. */

@@ -11,6 +11,7 @@ import { Icon } from '../../controls/icon.tsx';
 import { MenuItem } from '../../controls/menu.tsx';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { giveCommand, useCanGive } from '../../state/allowed-commands.ts';
+import { isKeyboardInUse } from '../../state/keyboard-use.ts';
 import { randomFaults } from '../../state/random-faults.ts';
 import { useChallengeRule } from '../../state/stage-scene.ts';
 import { openTab, panelWords } from '../../tabs.ts';
@@ -30,6 +31,12 @@ export function ClientItems(): ReactNode {
   );
 }
 
+/** A loop cannot be drawn with the keyboard, which gets the table of groups instead. */
+const DRAW_PARTITION: Action = {
+  ...STAGE_ACTIONS.partition,
+  run: (context) => (isKeyboardInUse() ? openTab('groups') : STAGE_ACTIONS.partition.run(context)),
+};
+
 export function PartitionItems(): ReactNode {
   const text = useText();
   const hasRows = useHasRows();
@@ -37,7 +44,7 @@ export function PartitionItems(): ReactNode {
   const about = hasRows ? text.network.draw.pick : text.network.draw.hint;
   return (
     <>
-      <ActionItem action={STAGE_ACTIONS.partition} title={title} about={about} />
+      <ActionItem action={hasRows ? STAGE_ACTIONS.partition : DRAW_PARTITION} title={title} about={about} />
       <PartitionShapes />
       <hr />
       <MenuItem {...panelWords(text, 'groups')} data-tool="groups" onClick={() => openTab('groups')} />

@@ -53,7 +53,8 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const isAtScene = scene?.name === headline.text && idea === undefined;
   const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, idea?.act === 'join' && !playing && outcome === undefined ? undefined : idea);
-  const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
+  const shownReason = playing || introduction === undefined ? reason : undefined;
+  const explanation = shownReason ? <Sentence>{shownReason}</Sentence> : introduction;
   // A phone has room for a scene's note, but not for its event too.
   const event = !useIsUprightPhone() && hasNotes && isAtScene ? eventOf(narration) : undefined;
   // The second invitation of a first visit takes the place of Why?.
@@ -106,7 +107,11 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
           {isDetailed && <Upcoming />}
         </div>
       )}
-      <StepAnnouncer narration={narration} />
+      <StepAnnouncer
+        narration={narration}
+        sentences={[shownReason?.text ?? introduction, event?.text]}
+        isLasting={idea !== undefined || !shownReason}
+      />
     </section>
   );
 }

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { isPaced, showsPlayback } from '#session';
 import { lettersOf } from '#view/drawing';
 import type { Invitation } from '#view/step';
-import { sentenceOf } from '#view/text';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
 import { useCountsSubsteps, useInside } from '../../state/inside.ts';
 import { useIsUprightPhone } from '../../state/layout.ts';
@@ -64,7 +63,6 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
       <div className={styles.buttons}>
         <NextButtons remedy={isPhone ? outcome?.remedy : undefined} isDetailed={isDetailed} />
       </div>
-      <StepAnnouncer narration={narration} />
     </section>
   );
 }
@@ -84,8 +82,7 @@ export function BareStrip({ hasWhy, isSilent }: BareStripProps): ReactNode {
   const shown = omitsReason ? { headline: narration.headline, step: narration.step } : { ...narration, skipped: undefined };
   return (
     <div className={styles.bare} data-part="narration" data-brief={omitsReason}>
-      <StepText narration={shown} idea={undefined} links={links} isDetailed={false} />
-      <StepAnnouncer narration={isSilent ? { headline: sentenceOf(''), step: 0 } : narration} />
+      <StepText narration={shown} idea={undefined} links={links} isDetailed={false} isSilent={isSilent} />
     </div>
   );
 }
@@ -97,9 +94,10 @@ interface StepTextProps {
   readonly action?: ReactNode;
   readonly links: ReactNode;
   readonly isDetailed: boolean;
+  readonly isSilent?: boolean;
 }
 
-function StepText({ narration, idea, action, links, isDetailed }: StepTextProps): ReactNode {
+function StepText({ narration, idea, action, links, isDetailed, isSilent }: StepTextProps): ReactNode {
   const { story, views } = useText();
   const playing = useSessionState(showsPlayback);
   const isLeaping = useSessionState((state) => state.playing && isPaced(state) && state.telling.leap > 0);
@@ -117,7 +115,8 @@ function StepText({ narration, idea, action, links, isDetailed }: StepTextProps)
   const event = useIsUprightPhone() && !isDetailed ? undefined : eventOf(narration, isDetailed);
   const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, playing || since !== undefined ? idea : undefined);
-  const explanation = reason && (playing || introduction === undefined) ? <Sentence>{reason}</Sentence> : introduction;
+  const shownReason = playing || introduction === undefined ? reason : undefined;
+  const explanation = shownReason ? <Sentence>{shownReason}</Sentence> : introduction;
   const showsSkipped = !playing && idea === undefined && skipped !== undefined;
   const isAtEnd = useIsAtConclusion();
   const inside = useInside();
@@ -163,6 +162,12 @@ function StepText({ narration, idea, action, links, isDetailed }: StepTextProps)
         </div>
       )}
       {isDetailed && <Upcoming />}
+      <StepAnnouncer
+        narration={narration}
+        headline={isSilent ? '' : headline.text}
+        sentences={isSilent ? [] : [shownReason?.text ?? introduction, event?.text, showsSkipped && !manualHint ? skipped : undefined]}
+        isLasting={idea !== undefined || shownReason === undefined}
+      />
     </>
   );
 }

@@ -32,7 +32,13 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
           <span>{transport.back}</span>
         </Button>
       )}
-      <Button kind={isStory ? 'quiet' : 'strong'} className={styles.play} label={playLabel} onClick={() => playOrPause(session)}>
+      <Button
+        kind={isStory ? 'quiet' : 'strong'}
+        className={styles.play}
+        label={playLabel}
+        data-part="play"
+        onClick={() => playOrPause(session)}
+      >
         <Icon name={playing ? 'pause' : 'play'} size={18} />
         <span>{playLabel}</span>
       </Button>

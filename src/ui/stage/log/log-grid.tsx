@@ -1,7 +1,7 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
 
 import { type CSSProperties, type ReactNode, useId, useMemo } from 'react';
-import type { Index } from '#raft';
+import type { Index, NodeId } from '#raft';
 import { showsPlayback } from '#session';
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { leadersOf, shownRole, supersedingTerm } from '#view/frame';
@@ -40,7 +40,7 @@ import { useHeadlineIndexes, useNamedIndexes } from './named-indexes.ts';
 import type { ProgressOwner } from './row-end.tsx';
 import { ComparisonLine, type GridPlace } from './row-marks.tsx';
 import { rowSignature } from './row-signature.ts';
-import { useProgressNews, useRailedFollowers } from './shown-progress.ts';
+import { useFollowersOnSlide, useProgressNews, useRailedFollowers } from './shown-progress.ts';
 import { type ScrollBox, useFollow, useRevealRow } from './use-follow.ts';
 import { type GridRoom, useGeometry } from './use-geometry.ts';
 import { useWalk } from './use-walk.ts';
@@ -75,7 +75,8 @@ function LogSheet({ box, step, playing, ofHeadline, allMarks, lit, ...room }: Lo
   const text = useText();
   const { frame, decision, history, scene, subject } = step;
   const id = useId();
-  const { marks, pointed } = useLogMarks(allMarks, frame);
+  const followed = useFollowersOnSlide(step, allMarks);
+  const { marks, pointed } = useLogMarks(allMarks, frame, followed);
   const tallies = useRankedTallies(step, marks);
   const steps = useComparedSteps(step);
   const axis = logAxis({ nodes: steps.flatMap((each) => each.frame.nodes) }, Math.max(...steps.map((each) => each.history.highestIndex)));
@@ -131,6 +132,7 @@ function LogSheet({ box, step, playing, ofHeadline, allMarks, lit, ...room }: Lo
             ...common,
             row,
             isAboutProgress: pointsAt(scene, 'progress') || followers.includes(row.node.id),
+            showsState: followed.includes(row.node.id),
             hasRail: railed.includes(row.node.id),
             role: shownRole(row.node, leader),
             stale: supersedingTerm(frame, row.node) !== undefined,
@@ -209,13 +211,19 @@ function sizesOf(geometry: LogGeometry): CSSProperties {
   return { ...variables, width };
 }
 
-/** Returns the marks to draw, which include outlines at the index that the view names. */
-function useLogMarks(all: readonly Mark[], frame: Frame): { readonly marks: readonly Mark[]; readonly pointed: Index | undefined } {
+interface LogMarks {
+  readonly marks: readonly Mark[];
+  /** The index that the view names, whose entries are outlined. */
+  readonly pointed: Index | undefined;
+}
+
+/** Returns the marks to draw. A slide that is not about progress keeps only that of the `followed` nodes. */
+function useLogMarks(all: readonly Mark[], frame: Frame, followed: readonly NodeId[]): LogMarks {
   const { slide } = useStageScene();
   const { name, target } = useView();
   // The Regions view shows each region's members itself.
   const wanted = name === 'regions' ? all.filter((mark) => mark.shape !== 'tag' || mark.column !== 'members') : all;
-  const marks = slide?.showsProgress === false ? wanted.filter(({ isProgress }) => !isProgress) : wanted;
+  const marks = slide?.showsProgress === false ? wanted.filter(({ isProgress, node }) => !isProgress || followed.includes(node)) : wanted;
   if (name !== 'logs' || target === undefined) return { marks, pointed: undefined };
   const entries = frame.nodes.filter(({ log }) => entryAt(log, target) !== undefined).map(({ id }) => ({ node: id, index: target }));
   return { marks: [...entryMarks(entries, frame), ...marks], pointed: target };

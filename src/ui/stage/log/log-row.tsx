@@ -38,14 +38,14 @@ const COMPARED = ['signature', 'grid', 'place', 'offset', 'hasHead', 'beginsSide
 export const LogRowView = memo(Row, (a, b) => a.row.node.log === b.row.node.log && COMPARED.every((key) => a[key] === b[key]));
 
 function Row(props: LogRowViewProps): ReactNode {
-  const { row, role, stale, place, grid, lit, marks, history, isAboutProgress } = props;
+  const { row, role, stale, place, grid, lit, marks, history } = props;
   const { geometry, view, slots } = grid;
   const { node, members, last } = row;
   const [snapshot] = marksOf(marks, 'snapshot');
   const [progress] = marksOf(marks, 'progress');
   const [check] = marksOf(marks, 'check');
   const [lost] = marksOf(marks, 'lost');
-  const tags = passingTags(marks, geometry, isAboutProgress);
+  const tags = passingTags(props, geometry);
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
     <div

@@ -10,14 +10,15 @@ import { useStageScene } from '../../state/stage-scene.ts';
 import styles from './log-marks.module.css';
 import { Tag, tagIn } from './row-end.tsx';
 import { endOf, type GridPlace } from './row-marks.tsx';
+import type { RowContent } from './row-signature.ts';
 
 /** The room around a tag's text, which includes a pause sign or the slots of a window. */
 const PADDING = { tight: 2, plain: 8, paused: 20, window: 32 };
 
 /** Returns the row's status, and those tags that matter now and whose columns have no room. */
-export function passingTags(marks: readonly Mark[], { tags, lane }: LogGeometry, isAboutProgress: boolean): readonly MarkOf<'tag'>[] {
+export function passingTags({ marks, isAboutProgress, showsState }: RowContent, { tags, lane }: LogGeometry): readonly MarkOf<'tag'>[] {
   const state = tags.state === undefined ? tagIn(marks, 'state') : undefined;
-  const isStateNews = !state?.isProgress || (isAboutProgress && (lane > 0 || state.tone === 'subject'));
+  const isStateNews = showsState || !state?.isProgress || (isAboutProgress && (lane > 0 || state.tone === 'subject'));
   const status = tagIn(marks, 'status') ?? (isStateNews ? state : undefined);
   const members = tags.members === undefined ? tagIn(marks, 'members') : undefined;
   return [status, members].filter((tag) => tag !== undefined);

@@ -18,17 +18,19 @@ export interface RowContent {
   readonly isBroken: (node: NodeId, index: Index) => boolean;
   /** The scene points at the leader's progress. */
   readonly isAboutProgress: boolean;
+  /** The follower's state is shown even if it is no news. */
+  readonly showsState: boolean;
   /** The marks for match and next are drawn. */
   readonly hasRail: boolean;
 }
 
 /** The signature covers everything but the entries themselves, for which the identity of the node's log stands. */
 export function rowSignature(content: RowContent, text: Catalogue, hasTwoLines: boolean): string {
-  const { row, role, stale, lit, marks, history, isBroken, isAboutProgress, hasRail } = content;
+  const { row, role, stale, lit, marks, history, isBroken, isAboutProgress, showsState, hasRail } = content;
   const { node, members, cells } = row;
   return [
     [members, role, roleOf(node), stale, node.term, node.paused, members.some((id) => lit.nodes.includes(id))],
-    [lastOnDisk(node), node.commit, node.applied, history.retries, isAboutProgress, hasRail],
+    [lastOnDisk(node), node.commit, node.applied, history.retries, isAboutProgress, showsState, hasRail],
     cells.map((cell) => [isBroken(node.id, cell.index), cell.type === 'entry' && [cell.arrived, isLit(lit, cell)]]),
     marks.flatMap((mark) => markSignature(mark, text, hasTwoLines) ?? []),
   ].join('|');

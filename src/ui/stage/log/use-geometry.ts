@@ -90,7 +90,7 @@ export function useGeometry(step: Step, steps: readonly Step[], axis: LogAxis, r
   const hasNumbers = isWide && (isDetailed || setup.logs === undefined);
   const narrowProgress = hasStates ? stateWidth(step, box) : TAG_WIDTH.match;
   const hasProgress =
-    slide === undefined &&
+    (slide === undefined || (slide.isImprovised === true && isDetailed)) &&
     (story === undefined || wantsNumbers) &&
     !showsViolation &&
     // The diagram shows every message, so its small stage needs the room for the entries.

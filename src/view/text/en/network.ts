@@ -34,6 +34,7 @@ export const NETWORK_EN = {
     heal: 'Heal all',
     hint: 'Draw a loop around nodes to isolate them, or a line across links to cut them.',
     pick: 'Choose the nodes of one side.',
+    byKeyboard: (panel: string) => `Without a pointer, press Esc and open ${panel}.`,
     separate: 'Separate',
     parts: (inside: readonly NodeId[]) => (inside.length === 0 ? 'No nodes enclosed' : `Isolates ${nodes(inside)}`),
     partsNobody: 'No change to the partition',

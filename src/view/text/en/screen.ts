@@ -127,7 +127,7 @@ export const SCREEN_EN = {
 
   stage: {
     label: 'Cluster',
-    hint: 'Arrow keys move between nodes; Enter shows details.',
+    hint: 'Tab reaches the nodes and, while paused, the messages. Arrow keys move between them, and Enter selects one.',
     nodeName: (id: NodeId, role: string, term: Term, last: Index, commit: Index, vote: NodeId) =>
       `Node ${id}, ${role}, term ${term}, ${last} ${last === 1 ? 'entry' : 'entries'}, ${commit} committed, ${vote === 0 ? 'has not voted' : `voted for ${vote}`}`,
     linkName: (a: NodeId, b: NodeId, cut: string) => `Link between nodes ${a} and ${b}${cut === '' ? '' : `, ${cut}`}`,

@@ -79,6 +79,7 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
     heal: '全部恢复',
     hint: '圈住节点可将其隔离，画线穿过链路可将其切断。',
     pick: '请选择同一侧的节点。',
+    byKeyboard: (panel) => `若不用鼠标，请按 Esc 并打开“${panel}”。`,
     separate: '分隔',
     parts: (inside) => (inside.length === 0 ? '圈内还没有节点' : `隔离节点 ${list(inside)}`),
     partsNobody: '网络分区不变',

@@ -195,7 +195,7 @@ export const SCREEN_ZH: Screen = {
 
   stage: {
     label: '集群',
-    hint: '方向键在节点间移动，回车显示详情。',
+    hint: 'Tab 键可到达节点，暂停时还可到达消息。方向键在其间移动，回车选中。',
     nodeName: (id, role, term, last, commit, vote) =>
       `节点 ${id}，${role}，任期 ${term}，${last} 个条目，已提交 ${commit}，${vote === 0 ? '未投票' : `已投票给 ${vote}`}`,
     linkName: (a, b, cut) => `节点 ${a} 与 ${b} 之间的链路${cut === '' ? '' : `，${cut}`}`,

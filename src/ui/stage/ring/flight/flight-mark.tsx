@@ -4,6 +4,7 @@ import { memo, type ReactNode, useCallback } from 'react';
 import type { Flight } from '#sim';
 import { messageKind, messageLabel, messageShape, namedType } from '#view/frame';
 import { CARD_LOOKS, type MessageCards, type QueuePlace, type Token } from '#view/stage';
+import { flightTip, flightTitle } from '#view/tips';
 import { useText } from '../../../session-context.tsx';
 import { termStyle } from '../node/term-style.ts';
 import type { SelectMessage } from './choose-message.ts';
@@ -12,6 +13,7 @@ import styles from './flight-mark.module.css';
 import { type Arrowhead, Card } from './message-body.tsx';
 import { TokenBacking, TokenShape } from './token.tsx';
 import type { Register } from './use-traffic.ts';
+import { walkMessages } from './walk-messages.ts';
 
 /** Where a message stands to the event or message that is selected. */
 export type Cause = 'past' | 'future' | 'none';
@@ -52,6 +54,10 @@ interface FlightMarkProps extends TrailProps, QueuePlace, MessageCards {
   readonly arrived: boolean;
   /** It waits in manual mode, and the user may drop it. */
   readonly canDrop: boolean;
+  /** The run is paused, so the keyboard can reach the messages. Tab reaches one of them. */
+  readonly isReachable: boolean;
+  readonly isTabStop: boolean;
+  readonly onFocus: (message: number) => void;
   readonly onSelect: SelectMessage;
 }
 
@@ -61,6 +67,7 @@ const TARGET = { flying: 11, waiting: 14 };
 export const FlightMark = memo(function FlightMark(props: FlightMarkProps): ReactNode {
   const { tripKey, flight, token, degrees, selected, selects, arrived, register, onSelect } = props;
   const { message, status } = flight;
+  const text = useText();
   const select = ({ parentElement }: Element, isRepeated: boolean): void => {
     if (selects !== flight.id) parentElement?.querySelector<SVGElement>(`[data-message="${selects}"]`)?.focus({ preventScroll: true });
     onSelect(selects, isRepeated);
@@ -74,8 +81,9 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
       style={termStyle(message.term)}
       opacity="0"
       role="button"
-      tabIndex={-1}
+      tabIndex={props.isTabStop ? 0 : -1}
       aria-label={useMessageName(flight, props)}
+      aria-description={props.isReachable ? flightTip(flight, text).text : undefined}
       aria-pressed={selected}
       aria-hidden={arrived || undefined}
       data-kind={messageKind(message.type)}
@@ -95,8 +103,10 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
         event.stopPropagation();
         select(event.currentTarget, event.detail > 1);
       }}
+      onFocus={() => props.onFocus(flight.id)}
       onKeyDown={(event) => {
         if (event.key === 'Enter') select(event.currentTarget, event.repeat);
+        else walkMessages(event);
       }}
     >
       {props.recedes && <TokenBacking token={token} />}
@@ -118,11 +128,12 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps): Reac
 });
 
 /** All that the picture says of it, its state last. */
-function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
+function useMessageName(flight: Flight, { place, of, overtakes }: QueuePlace): string {
   const text = useText();
+  const { message, status } = flight;
   const { screen, stage, messageName } = text;
   const [name, label] = [messageName(namedType(message)), messageLabel(message, text)];
-  const parts = [screen.stage.messageName(name, message.from, message.to, ''), ...(label === name ? [] : [label])];
+  const parts = [flightTitle(flight, text), ...(label === name ? [] : [label])];
   if (of > 1) parts.push(stage.message.place(place, of));
   if (overtakes) parts.push(stage.message.overtakes);
   if (screen.status[status] !== '') parts.push(screen.status[status]);

@@ -1,6 +1,6 @@
 /** The messages in flight as buttons, with their trails. */
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { isMoving } from '#session';
 import type { Flight, Frame } from '#sim';
 import type { Area, CauseArrow, Space, StageLayout } from '#view/stage';
@@ -19,6 +19,7 @@ import { MessageCount } from './message-count.tsx';
 import { useSelectCause, useStepCause } from './step-cause.ts';
 import { useContents } from './use-content.ts';
 import { useTraffic } from './use-traffic.ts';
+import { tabStopAmong } from './walk-messages.ts';
 
 interface FlightsProps {
   readonly frame: Frame;
@@ -74,6 +75,8 @@ export function Flights({ frame, withMessages, layout, arrow, space, counter, on
   const { register, overflow, names } = useTraffic(space, trips, counter, arrow?.line);
   const sharing = trips.flatMap(({ flight, drawnBy }) => (drawnBy === selected ? flight.id : []));
   const nextSharing = sharing.find((id) => id > selected) ?? sharing[0] ?? selected;
+  const [focused, setFocused] = useState(0);
+  const tabStop = playing ? undefined : tabStopAmong(trips, [focused, selected]);
   return (
     <>
       <g data-part="trails">
@@ -102,6 +105,9 @@ export function Flights({ frame, withMessages, layout, arrow, space, counter, on
             cause={hasArrived ? 'none' : causeOf(flight.sentIn)}
             canDrop={!playing && canChooseMessage(session, 'drop', flight.id)}
             arrived={hasArrived}
+            isReachable={!playing}
+            isTabStop={!hasArrived && flight.id === tabStop}
+            onFocus={setFocused}
           />
         ))}
       </g>

@@ -6,7 +6,7 @@ import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, Point } from '#view/stage';
 import { labelSizes, NODE_SIZE, tallyText } from '#view/stage';
-import { wasPointedAt } from '../../../controls/pointed-mark.ts';
+import { walkDirection } from '../../../controls/pointed-mark.ts';
 import { useSetup, useText } from '../../../session-context.tsx';
 import { useStageScene } from '../../../state/stage-scene.ts';
 import type { NodeLabels } from '../labels/fill-places.ts';
@@ -38,13 +38,11 @@ interface NodeMarkProps extends NodeModel {
   readonly onWalk: (id: number, step: number) => void;
 }
 
-const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
-
 export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
   const { node, role, place, detail, labels, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
   const press = (event: KeyboardEvent) => {
-    const step = wasPointedAt(event.currentTarget) ? undefined : WALK[event.key];
-    if (step !== undefined && !event.shiftKey && !event.ctrlKey) onWalk(node.id, step);
+    const step = walkDirection(event);
+    if (step !== undefined) onWalk(node.id, step);
     else if (event.key === 'Enter') onSelect(node.id);
     else return;
     event.preventDefault();
