@@ -12,6 +12,7 @@ function journal(second: number, program: string, text: string, host = 'db1'): s
 }
 
 const etcd = (second: number, line: string, host?: string): string => journal(second, 'etcd[812]', line, host);
+const nextEtcd = (second: number, line: string): string => journal(second, 'etcd[950]', line);
 const systemd = (second: number, text: string, host?: string): string => journal(second, 'systemd[1]', text, host);
 const compaction = (second: number): string => zap(second, 'compact tree index', { caller: 'mvcc/index.go:214' });
 
@@ -63,12 +64,67 @@ test.each([
   ['a script', [...LEADING, './run.sh: line 3:   812 Killed                  ./bin/etcd --name db1']],
   ['a job of a shell', [...LEADING, '[1]+  Segmentation fault      (core dumped) etcd']],
   ['Docker Compose', [...LEADING.map((line) => `db1  | ${line}`), 'db1 exited with code 137']],
+  ['a job with a variable', [...LEADING, '[1]+  Killed: 9               ETCD_NAME=db1 nohup /opt/etcd/etcd > db1.log 2>&1']],
+  ['Compose 1', [...LEADING.map((line) => `db_1  | ${line}`), 'shop_db_1 exited with code 137']],
   ['journalctl -o cat', [...LEADING, KILLED]],
   ['a reboot', [...JOURNAL, '-- Reboot --', systemd(900, 'Dependency failed for etcd.')]],
 ])('an end without a time, from %s, is not before the last line', (_source, lines) => {
   const { end, events } = reportOn(lines);
-  expect(end).toMatchObject(DOWN);
+  expect([end.running, end.down]).toEqual([[], [expect.stringMatching(/^db_?1$/)]]);
   expect(events.find(({ type }) => type === 'ended')).toMatchObject({ range: { from: NOON + 300 * SECOND, to: undefined } });
+});
+
+describe('the end of another process leaves the report as it is without that line', () => {
+  const oom = (pid) => journal(341, 'kernel', `Out of memory: Killed process ${pid} (etcd) total-vm:741256kB`);
+  const otherUnit = systemd(341, KILLED.replace('etcd', 'etcd@events'));
+  const later = etcd(600, compaction(600));
+  const inCompose = LEADING.map((line) => `db_1  | ${line}`);
+  const exported = (second, SYSLOG_IDENTIFIER, _PID, MESSAGE) =>
+    JSON.stringify({ __REALTIME_TIMESTAMP: `${NOON + second * SECOND}`, _HOSTNAME: 'db1', SYSLOG_IDENTIFIER, _PID, MESSAGE });
+
+  test.each([
+    ['the kernel names another id', JOURNAL, oom(7_001), []],
+    ['that id has written lines, but none of Raft', [...JOURNAL, journal(320, 'etcd[7001]', compaction(320))], oom(7_001), []],
+    ['the id that the kernel names goes on writing', JOURNAL, oom(812), [later]],
+    ['the member goes on writing after a unit has ended', JOURNAL, otherUnit, [later]],
+    ['it restarts only later', JOURNAL, otherUnit, [later, ...started(900, 'm1', A, 4).map((line) => etcd(900, line))]],
+    ['the log begins with the exit, and has no start', [], systemd(-60, KILLED), JOURNAL],
+    [
+      'the journal has ISO times, behind which the kernel’s line names no host',
+      [`2026-12-17T12:00:00+0000 db1 etcd[812]: ${A} became leader at term 4`],
+      '2026-12-17T12:05:41+0000 db1 kernel: Out of memory: Killed process 7001 (etcd)',
+      [],
+    ],
+    ['another etcd crashes', JOURNAL, journal(341, 'etcd[7001]', 'SIGSEGV: segmentation violation'), []],
+    ['a script names another id', JOURNAL, './run.sh: line 3:  7001 Killed                  etcd --name events', []],
+    [
+      'the JSON export has another id',
+      [exported(0, 'etcd', '812', LEADING[0])],
+      exported(9, 'kernel', '', 'Killed process 7001 (etcd)'),
+      [],
+    ],
+    ['the job only reads etcd’s log', LEADING, '[1]+  Terminated              journalctl -fu etcd', []],
+    ['the job only names etcd’s folder', LEADING, '[1]+  Killed                  du -s /var/lib/etcd', []],
+    ['the job only has etcd in a variable', LEADING, '[1]+  Killed                  DIR=/var/lib/etcd ./backup.sh', []],
+    ['the shell has run journalctl', JOURNAL, 'Terminated', []],
+    ['the shell has run Compose', inCompose, 'Killed', []],
+    ['another service of Compose 1 has a name that ends like the member’s', inCompose, 'shop_init_db_1 exited with code 0', []],
+  ])('%s', (_case, before, exit, after) => {
+    const summaryOf = (lines) => {
+      const { end, events, findings } = reportOn(lines);
+      return { end, events: events.map(({ type, at }) => [type, at]), findings: findings.map(({ code }) => code) };
+    };
+    const lines = [...before, exit, ...after];
+    expect(summaryOf(lines).end.down).toEqual([]);
+    expect(summaryOf(lines)).toEqual(summaryOf([...before, ...after]));
+    expect(summaryOf(lines.toReversed())).toEqual(summaryOf([...before, ...after].toReversed()));
+  });
+});
+
+test('a unit’s exit counts although the next process starts within the same second', () => {
+  const restart = started(341.3, 'm1', A, 4).map((line) => nextEtcd(341, line));
+  const { events } = reportOn([...JOURNAL, systemd(341, KILLED), ...restart, nextEtcd(600, compaction(600))]);
+  expect(events.filter(({ type }) => type === 'ended')).toMatchObject([{ how: 'exited' }]);
 });
 
 test('the last line of a shutdown is enough', () => {
@@ -100,9 +156,9 @@ describe('after an exit', () => {
   const exited = [...JOURNAL, systemd(341, KILLED), systemd(341, "etcd.service: Failed with result 'signal'.")];
 
   test.each([
-    ['a start', started(350, 'm1', A, 4).map((line) => etcd(350, line))],
-    ['a line of Raft', [etcd(350, follows(350, A, B, 5))]],
-    ['any line of etcd', [etcd(350, compaction(350))]],
+    ['a start, even with the same process id', started(350, 'm1', A, 4).map((line) => etcd(350, line))],
+    ['a line of Raft', [nextEtcd(350, follows(350, A, B, 5))]],
+    ['any line of etcd', [nextEtcd(350, compaction(350))]],
   ])('%s shows a new process', (_kind, later) => {
     const { end, events } = reportOn([...exited, ...later]);
     expect(end.running).toEqual(['db1']);

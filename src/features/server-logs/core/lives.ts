@@ -1,8 +1,10 @@
 /** The lives of the processes: when each began, when it ended and how. */
+
 import { closedAfter, isGone, type Seen, seenOf } from './connections.ts';
 import { type Fact, UNTIMED, untilOf } from './facts.ts';
 import { between, firstFrom, groupsBy, latestAt } from './lists.ts';
 import { FIRST_FACTS, type Member, type Members, renewed } from './members.ts';
+import { LAST_LINES } from './process-ids.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from './time.ts';
 
 export type Ending =
@@ -42,9 +44,6 @@ const FIRST_LINES = SECOND;
 
 /** A process that only serves may write nothing for so long. */
 export const LONGEST_SILENCE = 5 * MINUTE;
-
-/** A journal may record the last lines of a process this long after its exit, which has only whole seconds. */
-const LAST_LINES = 2 * SECOND;
 
 const SHORTEST_RESTART = 500 * MILLISECOND;
 

@@ -1,9 +1,10 @@
 /** Turns the text of log files into facts. The text is read in pieces, and none of it is kept. */
 import { factOf } from './fact-line.ts';
-import type { Complaint, LastEntry, Statement } from './facts.ts';
+import type { Complaint, Fact, LastEntry, Statement } from './facts.ts';
 import { stemOf } from './paths.ts';
+import { exitTestOf } from './process-ids.ts';
 import { EntrySplitter } from './read/entries.ts';
-import { type Exit, exitIn, isEtcdUnit } from './read/exit-lines.ts';
+import { type Exit, exitIn, isEtcdUnit, pidOf } from './read/exit-lines.ts';
 import { LabServers } from './read/lab.ts';
 import { OpenLine } from './read/open-line.ts';
 import type { Pair } from './read/pairs.ts';
@@ -60,6 +61,8 @@ const IDENTITY: Statement = { type: 'identity' };
 /** A vote request with a higher term is followed by a line of its own, `became follower`. */
 const isNoise = (says: Statement): boolean =>
   (says.type === 'higher-term' && !says.message.endsWith('Resp')) || (says.type === 'late-heartbeat' && says.late < LATE);
+
+const isOfStart = ({ says }: Spoken): boolean => says.type === 'boot' || says.type === 'raft-start';
 
 /** Whether a process's last words are etcd's even without other lines. */
 const isEtcdFailure = (says: Statement): boolean =>
@@ -165,7 +168,9 @@ export class LogReader {
     const isOneWriter = named.length <= 1 || named.length > MAX_PLAUSIBLE_WRITERS;
     const builders = isOneWriter && all.some(({ isEtcd }) => isEtcd) ? all : all.filter(({ isEtcd }) => isEtcd);
     const isReversed = isNewestFirst(builders);
-    const streams = builders.map((builder) => builder.finish(isReversed));
+    // In a file with one writer, an exit may have another prefix than the lines of its process.
+    const fileTest = isOneWriter ? exitTestOf(builders.flatMap((builder) => builder.processSpans())) : undefined;
+    const streams = builders.map((builder) => builder.finish(isReversed, fileTest ?? exitTestOf(builder.processSpans())));
     if (isOneWriter && streams.length > 1)
       this.#streams.push(merged(streams, named.length === 1 ? (named[0]?.writer ?? '') : '', isReversed));
     else this.#streams.push(...streams);
@@ -289,6 +294,7 @@ export class LogReader {
     let hasFacts = false;
     for (const { says } of spoken) hasFacts ||= !isNoise(says);
     stream.addLine(line, hasFacts);
+    if (line.pid !== undefined) stream.processIds.addLine(line, spoken.some(isOfStart) ? 'start' : hasFacts ? 'fact' : 'other');
     file.isLastUsed = hasFacts || file.traced.event !== undefined;
     if (line.kind === undefined && line.level === undefined) stream.linesWithoutLevel += 1;
     if (line.isCut) noteCut(stream, line.title, spoken);
@@ -312,25 +318,29 @@ export class LogReader {
     file.lastStream = stream;
     file.isLastUsed = true;
     if (!Number.isNaN(line.at)) file.now = line.at;
-    stream.addLine(line, true);
+    stream.addTime(line);
     // A line without a time follows the last line of its own writer, who need not be the file's last writer.
-    this.#add(stream, { type: 'exited' }, undefined, stream.lastTime ?? file.now, number);
+    const fact = this.#add(stream, { type: 'exited' }, undefined, stream.lastTime ?? file.now, number);
+    if (exit.of !== 'host') stream.checkExit(fact, pidOf(exit, line.pid));
   }
 
   /** Returns undefined if the line is about another program, or could be about several members. */
   #streamEndedBy(file: OpenFile, exit: Exit): StreamBuilder | undefined {
     const { writer, program } = this.#line;
-    if (exit.of === 'container') return file.writers.get(stemOf(exit.name));
+    if (exit.of === 'container') return exit.names.map((name) => file.writers.get(stemOf(name))).find((stream) => stream !== undefined);
     const name = exit.of === 'program' ? exit.name : program;
     if (name !== '') return isEtcdUnit(name) || file.writers.get(writer)?.programs.has(name) ? this.#streamOf(file, writer) : undefined;
     const [only, ...others] = [...file.writers.values()].filter(({ isEtcd }) => isEtcd);
-    return others.length === 0 ? only : undefined;
+    // If the member's lines have a prefix that the shell's notice lacks, the shell has run the program that added it.
+    const isOfViewer = exit.of === 'foreground' && only?.writer !== writer;
+    return others.length === 0 && !isOfViewer ? only : undefined;
   }
 
-  #add(stream: StreamBuilder, says: Statement, by: string | undefined, at: Micros, line: number, complaint?: Complaint): void {
+  #add(stream: StreamBuilder, says: Statement, by: string | undefined, at: Micros, line: number, complaint?: Complaint): Fact {
     const { precision } = this.#line;
     const fact = factOf(this.#kept(says), { at, precision, file: stream.file, line, by: this.#known(by) });
     stream.addFact(complaint === undefined ? fact : Object.assign(fact, { complaint }), this.#line);
+    return fact;
   }
 
   /** A cluster has few members: a text with thousands is none of its logs. */

@@ -1,6 +1,7 @@
 /** Collects what one writer wrote in one file, and puts it in order once the file's direction is known. */
 import { Complaints } from './complaints.ts';
 import { countOf, type Fact, type Statement, UNTIMED, untilOf } from './facts.ts';
+import { type ExitTest, ProcessIds, type Span } from './process-ids.ts';
 import type { OpenLine } from './read/open-line.ts';
 import { MILLISECOND, type Micros, SECOND } from './time.ts';
 
@@ -72,12 +73,15 @@ export class StreamBuilder {
   readonly complaints = new Complaints();
   /** Programs of this host that have written lines of etcd. */
   readonly programs = new Set<string>();
+  readonly processIds = new ProcessIds();
   /** Steps forward minus steps back: between whole seconds, within a second, and between terms. */
   readonly trend: [number, number, number] = [0, 0, 0];
   readonly #facts: Fact[] = [];
   readonly #moments: Micros[] = [];
   readonly #runs: InexactRun[] = [];
   readonly #untimed = new Set<Fact>();
+  /** The exits that may be those of another process, each with the id that it names. */
+  readonly #exitPids = new Map<Fact, number | undefined>();
   /** Facts and moments with a wrapper's time, which lacks its year or zone. */
   readonly #wrapperFacts: Fact[] = [];
   readonly #wrapperMoments: Micros[] = [];
@@ -104,6 +108,20 @@ export class StreamBuilder {
 
   /** Notes the time of a record. The moments of inexact facts are added later, when their times are settled. */
   addLine(line: OpenLine, hasFacts: boolean): void {
+    const isNewSecond = Math.floor(line.at / SECOND) !== Math.floor(this.#lastTime / SECOND);
+    this.addTime(line);
+    if (Number.isNaN(line.at)) return;
+    if (line.precision < SECOND || (!hasFacts && isNewSecond))
+      addMoment(line.isWrapperTime ? this.#wrapperMoments : this.#moments, line.at);
+  }
+
+  /** Makes `finish` drop an exit if the process ids in the log show that it is not the member's. */
+  checkExit(exit: Fact, pid: number | undefined): void {
+    this.#exitPids.set(exit, pid);
+  }
+
+  /** Like `addLine`, but adds no moment. This is for an exit, which gets one only if it turns out to be the member's. */
+  addTime(line: OpenLine): void {
     const { at } = line;
     this.hasRecords = true;
     if (Number.isNaN(at)) return;
@@ -116,7 +134,6 @@ export class StreamBuilder {
     else if (isExact) this.trend[1] += Math.sign(at - this.#lastExact) || 0;
     this.#lastTime = at;
     this.#isLastTimeOfWrapper = line.isWrapperTime;
-    if (isExact || (!hasFacts && step !== 0)) addMoment(line.isWrapperTime ? this.#wrapperMoments : this.#moments, at);
     if (!isExact || line.isWrapperTime) return;
     this.#lastExact = at;
     if (this.#run !== undefined) this.#run.below = at;
@@ -167,7 +184,11 @@ export class StreamBuilder {
     return true;
   }
 
-  finish(isNewestFirst: boolean): Stream {
+  processSpans(): readonly Span[] {
+    return this.processIds.spans(this.#wrapperOffset);
+  }
+
+  finish(isNewestFirst: boolean, isOwnExit: ExitTest): Stream {
     for (const fact of this.#wrapperFacts as OpenFact[]) {
       fact.at += this.#wrapperOffset;
       if (fact.until !== undefined) fact.until += this.#wrapperOffset;
@@ -175,9 +196,11 @@ export class StreamBuilder {
     const times = this.#moments;
     for (const at of this.#wrapperMoments) times.push(at + this.#wrapperOffset);
     for (const run of this.#runs) this.#settle(run, isNewestFirst);
+    const own = this.#facts.filter((fact) => !this.#exitPids.has(fact) || isOwnExit(fact.at, this.#exitPids.get(fact)));
+    for (const { type, at } of own) if (type === 'exited' && at > 0) times.push(at);
     const moments: Micros[] = [];
     for (const at of Float64Array.from(times).sort()) addMoment(moments, at);
-    const trusted = this.hasCutMembers ? this.#facts.filter(({ type }) => type !== 'voters' && type !== 'added') : this.#facts;
+    const trusted = this.hasCutMembers ? own.filter(({ type }) => type !== 'voters' && type !== 'added') : own;
     // The sort is stable, so the facts of one line keep their order.
     const facts = isNewestFirst ? trusted.toSorted((a, b) => b.line - a.line) : trusted;
     // Exports sort by a coarser time than etcd's own, and leave ties in any order.
@@ -198,7 +221,7 @@ export class StreamBuilder {
         [open.at, open.precision] = [earlier, fact.precision - (earlier - fact.at)];
       if (this.#untimed.has(fact) && MAY_BE_UNTIMED.has(fact.type)) open.precision = UNTIMED;
       if (fact.until !== undefined) open.until = Math.max(fact.until, fact.at);
-      if (fact.at > 0) addMoment(this.#moments, fact.at);
+      if (fact.at > 0 && fact.type !== 'exited') addMoment(this.#moments, fact.at);
     }
   }
 }

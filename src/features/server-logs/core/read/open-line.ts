@@ -12,6 +12,7 @@ const quarters = (span: Micros): Micros => QUARTER * Math.round(span / QUARTER);
 export interface Origin {
   readonly writer: string;
   readonly program: string | undefined;
+  readonly pid: number | undefined;
   readonly isFatal: boolean;
   readonly level: Level | undefined;
 }
@@ -23,6 +24,8 @@ export class OpenLine {
   writer = '';
   /** The program that syslog or the journal names. */
   program = '';
+  /** The id of that program's process. */
+  pid: number | undefined;
   /** NaN if the line has no time. */
   at: Micros = Number.NaN;
   precision: Micros = SECOND;
@@ -68,6 +71,7 @@ export class OpenLine {
     this.text = text;
     this.writer = '';
     this.program = '';
+    this.pid = undefined;
     this.at = Number.NaN;
     this.precision = SECOND;
     this.hasZone = false;

@@ -25,6 +25,7 @@ const ROLES = [
   ['container', /(?:^|[._])container(?:[._ ]?name)?$/i],
   ['host', /(?:^|\.)_?(?:host(?:[._ ]?name)?|computer|node(?:[._]?name)?|instance)$/i],
   ['program', /^SYSLOG_IDENTIFIER$/],
+  ['pid', /^_PID$/],
 ] as const;
 
 type Role = (typeof ROLES)[number][0];
@@ -72,13 +73,14 @@ export function openEnvelope(line: OpenLine, pairs: readonly Pair[]): Envelope |
     const known = best[role];
     if (known === undefined || rank < rankOf(known[0])) best[role] = pair;
   }
-  const { ownTime, time, level, caller, pod, container, host, program } = best;
+  const { ownTime, time, level, caller, pod, container, host, program, pid } = best;
   if (time !== undefined) takeTime(line, time[1], true);
   else if (ownTime === undefined) pairs.some(([, value]) => value.length < 40 && takeTime(line, value, true));
   // In etcd's warning about a name that does not resolve, `host` is that name and not the writer.
   const isOwnField = host?.[0] === 'host' && pairs.some(([key, value]) => key === 'url' && value.endsWith(`//${host[1]}`));
   line.addWriter([pod?.[1], container?.[1], isOwnField ? undefined : host?.[1]].filter((word) => word !== undefined).join(' '));
   if (program !== undefined) line.program = program[1];
+  if (pid !== undefined) line.pid = Number(pid[1]) || undefined;
   if (ownTime !== undefined) takeTime(line, ownTime[1], false);
   if (level !== undefined && /^(?:fatal|d?panic|emergency|critical|alert)$/i.test(level[1])) line.isFatal = true;
   // A shipper that parses a line often keeps the original too.

@@ -72,7 +72,7 @@ export function takeTime(line: OpenLine, value: string, isWrapper: boolean): boo
 
 const MAX_PREFIX = 600;
 /** `etcd[812]:`, or `etcd:` after a host name. */
-const PROGRAM = /(?<![^\s])([\w@./-]{1,99})\[\d{1,9}\]:|(?<=^ {1,3}[\w.-]{1,99} )([\w@./-]{1,99}): /;
+const PROGRAM = /(?<![^\s])([\w@./-]{1,99})\[(\d{1,9})\]:|(?<=^ {1,3}[\w.-]{1,99} )([\w@./-]{1,99}): /;
 const LEVEL = /(?<![\w=.-])(?:debug|info|notice|warn|warning|error|(d?panic|fatal))(?![\w.-])/i;
 /** Words that say nothing about the writer: numbers, ids of entries, streams, weekdays, time zones and etcd's packages. */
 const NOISE =
@@ -82,7 +82,7 @@ const MAX_CACHED = 1_000;
 /** Matches the text allowed between the level and the source location in a record's own header: the name of the logger. */
 const LOGGER = /^\W{0,9}(?:raft|etcd[\w-]{0,20})?\W{0,9}$/;
 
-/** Notes the time, the writer, the program and the level that the prefix gives. */
+/** Notes the time, the writer, the process and the level that the prefix gives. */
 export function readPrefix(line: OpenLine, prefix: string): void {
   const { stamp, origins } = line;
   if (prefix === '') return;
@@ -106,6 +106,7 @@ export function readPrefix(line: OpenLine, prefix: string): void {
   }
   line.addWriter(origin.writer);
   line.program = origin.program ?? line.program;
+  line.pid = origin.pid ?? line.pid;
   line.isFatal ||= origin.isFatal;
   line.level = origin.level ?? line.level;
 }
@@ -122,7 +123,8 @@ function originOf(text: string): Origin {
     .split(/[\s|,;:[\](){}<>"'@/\\]/);
   return {
     writer: words.flatMap((word) => (NOISE.test(word) || LEVEL.exec(word)?.[0] === word ? [] : stemOf(word))).join(' '),
-    program: program?.[1] ?? program?.[2],
+    program: program?.[1] ?? program?.[3],
+    pid: program?.[2] === undefined ? undefined : Number(program[2]),
     isFatal: level?.[1] !== undefined,
     level: isHeader ? levelOf(level[0]) : undefined,
   };
