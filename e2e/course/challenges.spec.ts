@@ -277,10 +277,10 @@ test.describe('on a touch screen', () => {
     await expect(player.area.getByRole('heading', { name: /^Node 2 becomes a candidate/ })).toBeInViewport({ ratio: 1 });
     await expect(player.area.getByText('Why?')).toBeInViewport();
     await expect(page.locator('[data-part="tallies"]')).toHaveText(/Node 1 has.*Node 2 has/);
-    await expect(player.area.getByText('Tap a message')).toHaveCount(1);
+    await expect(player.area.getByText('A tap on a message')).toHaveCount(1);
     await player.deliver([1, 4]);
     await expect(player.area).toContainText('the two followers must vote for different candidates');
-    await expect(player.area).not.toContainText('Tap a message');
+    await expect(player.area).not.toContainText('A tap on a message');
     await player.deliver([2, 3]);
     await expect(player.area).toContainText('The tallies do not yet include the votes that are in flight.', SLOW);
   });

@@ -6,7 +6,7 @@ import { useHasWaitingMessage } from '../../playback/narration/use-manual-hint.t
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useIsTouchScreen } from '../../state/layout.ts';
 import type { OpenRun } from './course-run.ts';
-import { howToBegin, howToChooseMessage } from './how-to-act.ts';
+import { howToBegin, howToContinue } from './how-to-act.ts';
 
 interface GuidanceProps {
   readonly run: OpenRun;
@@ -25,11 +25,9 @@ export function Guidance({ run, advice, isHinted, hasBegun }: GuidanceProps): Re
   const hasWaitingMessage = useHasWaitingMessage();
   const scenario = useSessionState(() => session.scenario());
   if (isHinted) return <p>{advice}</p>;
-  if (!hasBegun) return <p>{howToBegin(text, run.file, { isTouchScreen, isManual, hasWaitingMessage })}</p>;
-  // A player who has chosen one message knows how to choose the next.
-  const hasChosenMessage = attemptOf(run, scenario)?.some(({ command }) => command.type === 'deliver' || command.type === 'drop');
-  if (!hasWaitingMessage || hasChosenMessage) return advice !== '' && <p>{advice}</p>;
-  const howToChoose = howToChooseMessage(text, run.file, isTouchScreen);
-  // The player needs the unmet goal in order to choose the right message.
-  return <p>{advice === '' ? howToChoose : text.course.howToAct.both(advice, howToChoose)}</p>;
+  const situation = { isTouchScreen, isManual, hasWaitingMessage };
+  if (!hasBegun) return <p>{howToBegin(text, run.file, situation)}</p>;
+  const given = attemptOf(run, scenario)?.map(({ command }) => command) ?? [];
+  const sentences = howToContinue(text, run.file, situation, given, advice);
+  return sentences !== '' && <p>{sentences}</p>;
 }

@@ -3,7 +3,7 @@ import { COURSE, readScenarioFile } from '#scenario';
 import { deliverableFlights } from '#sim';
 import { lessonPlayed } from '#testkit/scenario/course/played';
 import { EN } from '#view/text';
-import { howToBegin, howToChooseMessage } from './how-to-act.ts';
+import { howToBegin, howToChooseMessage, howToContinue } from './how-to-act.ts';
 
 /** The words that name each kind of command, and the types of the commands that they stand for. */
 const COMMAND_WORDS = [
@@ -43,7 +43,7 @@ test.each([
   ['24-elect-a-short-log', 'Click a node to see its commands, such as “Time out”.'],
   ['25-figure-8-by-hand', 'Click a node to see its commands. No timer fires and no message arrives by itself.'],
   ['27-commit-a-write-twice', 'Click a node to see its commands. More commands are below the picture.'],
-  ['28-commit-a-joint-entry', 'Click a message to deliver it.'],
+  ['28-commit-a-joint-entry', 'A click on a message delivers it.'],
   ['09-one-broken-wire', 'Give commands with the buttons below the picture.'],
   ['11-replace-a-member', 'The commands for this challenge are under Details → Nodes and options.'],
   ['12-between-two-groups', 'Click a node to see its commands. More are below the picture, and under Details → Nodes and options.'],
@@ -61,6 +61,25 @@ test.each(CHALLENGES)('the advice of %s names no command that its solution lacks
   ]);
   const wrongMoves = COMMAND_WORDS.filter(([word, types]) => word.test(advice.join(' ')) && !types.some((type) => given.includes(type)));
   expect(wrongMoves).toEqual([]);
+});
+
+describe('after the first command', () => {
+  const TIMEOUT = { type: 'timeout', node: 2 };
+  const WRITE = { type: 'request', node: 1, op: { type: 'put', key: 'x', value: '1' } };
+  const DELIVERY = { type: 'deliver', message: 1 };
+  const HOW_TO_WRITE = 'To write a value, use the “Write” button below the picture.';
+
+  test.each([
+    ['21-split-vote-by-hand', [TIMEOUT], false, 'The goal. A click on a message delivers it.'],
+    ['21-split-vote-by-hand', [TIMEOUT], true, 'The goal. A tap on a message lets you deliver it.'],
+    ['21-split-vote-by-hand', [TIMEOUT, DELIVERY], false, 'The goal.'],
+    ['22-commit-by-hand', [TIMEOUT], false, HOW_TO_WRITE],
+    ['23-overwrite-by-hand', [TIMEOUT, DELIVERY], false, HOW_TO_WRITE],
+    ['22-commit-by-hand', [TIMEOUT, WRITE], false, 'The goal. A click on a message delivers it.'],
+  ])('the advice of %s, case %#', (id, given, isTouchScreen, advice) => {
+    const situation = { isTouchScreen, isManual: true, hasWaitingMessage: true };
+    expect(howToContinue(EN, lessonPlayed(id).file, situation, given, 'The goal.')).toBe(advice);
+  });
 });
 
 describe('an author’s challenge', () => {

@@ -2,7 +2,8 @@
  * Words a challenge's advice on how to give commands.
  *
  * The advice names a command only if the task asks for it, because any other example could be a wrong move. It never depends on the
- * file's solution, which it would give away when the challenge is homework.
+ * file's solution, which it would give away when the challenge is homework. It describes a control and orders no move,
+ * because the page cannot know which move comes next.
  */
 
 import type { NodeId } from '#raft';
@@ -58,6 +59,20 @@ export function howToBegin(text: Catalogue, task: Task, situation: Situation): s
   if (hasWaitingMessage) return howToChooseMessage(text, task, isTouchScreen);
 
   return whereCommandsAre(text, task, situation);
+}
+
+/** Returns the advice once the player has begun. `given` holds the player's commands, and `unmetGoal` explains what the attempt lacks. */
+export function howToContinue(text: Catalogue, task: Task, situation: Situation, given: readonly Command[], unmetGoal: string): string {
+  const { howToAct: words } = text.course;
+  const hasWritten = given.some((command) => command.type === 'request' && command.op.type === 'put');
+  // Until the write exists, an explanation of the goal would describe an entry that is not there.
+  if (task.view?.name !== 'etcd' && asksFor(task, 'put') && !hasWritten) return words.write(text.views.shortActs.write);
+  // A player who has chosen one message knows how to choose the next.
+  const hasChosenMessage = given.some(({ type }) => type === 'deliver' || type === 'drop');
+  if (!situation.hasWaitingMessage || hasChosenMessage) return unmetGoal;
+  const howToChoose = howToChooseMessage(text, task, situation.isTouchScreen);
+  // The player needs the unmet goal in order to choose the right message.
+  return unmetGoal === '' ? howToChoose : words.both(unmetGoal, howToChoose);
 }
 
 /** Returns the general advice, which names the places of the allowed commands, but no command. */
