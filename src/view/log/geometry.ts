@@ -155,8 +155,8 @@ const END_GAP = 10;
 export const SCROLLBAR = 10;
 /** The width of a snapshot's block with room for its text. */
 const SNAPSHOT = 76;
-/** The width that each column at the end of a row must leave to the entries. */
-const MIN_ENTRIES = { values: 56, members: 100, state: 170 };
+/** The width that each column at the end of a row must leave to the entries. The columns get their room in this order. */
+const MIN_ENTRIES: Readonly<Record<TagColumn, number>> = { values: 56, members: 100, state: 170 };
 /** The lowest row. Logs that are lower still scroll. */
 const MIN_ROW = 16;
 const READABLE_ROW = 20;
@@ -314,7 +314,7 @@ function fixedColumns(width: number, { cell, row }: RowSizes, content: LogConten
   const tagFont = !isCompact && cell >= 36 && content.numbers !== 'reserved' ? 14 : 12;
   const tags: FixedColumns['tags'] = {};
   let free = width - names;
-  for (const column of ['values', 'members', 'state'] as const) {
+  for (const column of Object.keys(MIN_ENTRIES) as TagColumn[]) {
     const usualWidth = content.tags[column];
     if (usualWidth === undefined) continue;
     // Without a ring, nothing else names the two sets of a joint configuration.

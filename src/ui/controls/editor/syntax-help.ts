@@ -11,7 +11,7 @@ export type HelpTable = Readonly<Record<string, Help>>;
 /** Pairs each example with its text. A word that lacks either does not compile. */
 function helpTable<Word extends string>(
   meanings: (words: SyntaxWords) => Readonly<Record<Word, string>>,
-  examples: Readonly<Record<NoInfer<Word>, string>>,
+  examples: Readonly<Record<Word, string>>,
 ): Readonly<Record<Word, Help>> {
   const entries = (Object.keys(examples) as Word[]).map((word): [Word, Help] => [
     word,
