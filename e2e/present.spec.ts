@@ -1,5 +1,6 @@
 /** A demonstration in front of a room: beats, a clicker, drawing, the speaker's window, and back when it goes off the road. */
 import type { BrowserContext } from 'playwright/test';
+import { EN } from '#view/text';
 import { ClusterPage } from './support/cluster-page.ts';
 import { header, presenter, scenarioNamed, transport } from './support/controls.ts';
 import { letFall, readQr } from './support/handing.ts';
@@ -233,6 +234,17 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await page.reload();
   await expect(cluster.root).toHaveAttribute('data-frame', '20');
   expect(await cluster.share()).toMatch(/step=20&beats=/);
+
+  // During playback the window has the slide's headline, and its own button pauses.
+  await cluster.open('#calm-election?step=60&screen=present', 'learn');
+  await page.locator('[data-act="write"]').press('Enter');
+  const { play, pause } = EN.present.window.buttons;
+  await speaker.getByRole('button', { name: play, exact: true }).click();
+  await expect(transport(page).narration).toContainText(/^Node \d appends x=7/);
+  await speaker.getByRole('button', { name: pause, exact: true }).click();
+  await cluster.settled();
+  const title = await transport(page).narration.locator('p').first().innerText();
+  await expect(speaker.getByText(title, { exact: true })).toBeVisible();
 });
 
 test('a slide shows what its scene is about, and the ring keeps its place', async ({ page }) => {
@@ -278,4 +290,42 @@ test('the controls take the footer’s place for the pointer, the focus and a ch
   await write.blur();
   await expect(presenter(page).backToSlide).toBeVisible();
   await expect(row).toHaveCSS('opacity', '1');
+});
+
+/** Node 1 has missed three writes, and its rejection has just reached the new leader. */
+const REPAIR =
+  '#v1/rZDLCsIwEEX_5a7jIhSr5ldCF0MctNimMUmLJeTfTREfIN11NzPncoaZBAsFQ12_445NbAcLgQAlpYCBSlmAoLSu9rVIiLPjJe8pXEvODufSytwILb_U833kED-8EhhcUb25Gxd247nUj1JN1I3L_IC8kem4men0MtWrx1d_i0IkH1efY6h31F7sb6DJTw?step=460&screen=present';
+
+test('an improvised slide shows the progress of a repaired or selected follower, and has the divider and Add a node', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const states = page.locator('[role="row"][data-of]').filter({ has: page.locator('[data-column="state"]') });
+  const followers = () => states.evaluateAll((rows) => rows.map((row) => Number(row.dataset.of)));
+  const cells = () => page.getByRole('gridcell').evaluateAll((all) => all.map((cell) => JSON.stringify(cell.getBoundingClientRect())));
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await cluster.open(REPAIR, 'learn');
+  await expect.poll(followers).toEqual([1]);
+  await expect(states).toContainText('probe');
+  const before = await cells();
+  await page.keyboard.press('4');
+  await expect.poll(followers).toEqual([1, 4]);
+  expect(await cells()).toEqual(before);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('ArrowDown');
+  await expect.poll(followers).toEqual([]);
+
+  const divider = page.getByRole('separator', { name: EN.views.divider.label });
+  await expect(divider).toHaveCSS('color', 'rgba(0, 0, 0, 0)');
+  await divider.hover();
+  await expect(divider).not.toHaveCSS('color', 'rgba(0, 0, 0, 0)');
+  const [share, step] = [Number(await divider.getAttribute('aria-valuenow')), await cluster.frame()];
+  await divider.press('ArrowLeft');
+  await expect(divider).toHaveAttribute('aria-valuenow', `${share - 2}`);
+  expect(await cluster.frame()).toBe(step);
+
+  await cluster.button(EN.present.more).click();
+  await cluster.button(EN.top.command.addNode).click();
+  await expect(cluster.node(6)).toBeVisible();
+
+  await cluster.open(REPAIR, 'lab');
+  await expect.poll(followers).toEqual([1, 3, 4, 5]);
 });

@@ -117,12 +117,24 @@ interface PanelProps {
 function Panel({ title, anchor, placement, children }: PanelProps): ReactNode {
   const panel = useRef<HTMLDivElement>(null);
   useAnchored(panel, () => anchor.current, placement);
-  useEffect(() => panel.current?.querySelector<HTMLElement>('[data-first], button:enabled, input')?.focus({ preventScroll: true }), []);
+  useEffect(() => (panel.current === null ? undefined : focusFirstItem(panel.current, anchor.current)), [anchor]);
   return (
     <div ref={panel} className={styles.panel} role="dialog" aria-label={title} popover="manual" tabIndex={-1} onKeyDown={moveFocus}>
       {children}
     </div>
   );
+}
+
+/** Items that are still being loaded take the focus from the menu's button when they arrive. Returns a function that stops waiting. */
+function focusFirstItem(panel: HTMLElement, button: HTMLElement | null): () => void {
+  const focus = (): void => panel.querySelector<HTMLElement>('[data-first], button:enabled, input')?.focus({ preventScroll: true });
+  const observer = new MutationObserver(() => {
+    if (document.activeElement === button) focus();
+    observer.disconnect();
+  });
+  focus();
+  if (!panel.contains(document.activeElement)) observer.observe(panel, { childList: true });
+  return () => observer.disconnect();
 }
 
 /** The up and down arrows move between the buttons of a menu. Other fields need these keys themselves. */
