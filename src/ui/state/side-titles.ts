@@ -75,7 +75,7 @@ export function labelOfCommand(text: Catalogue, run: TitledRun, position: number
   const scenario = run.scenario();
   const act = scenario.acts[position];
   const number = framesOfActs({ ...scenario, acts: scenario.acts.slice(0, position + 1) });
-  return act === undefined ? '' : commandLabel(text, act.command, run.frame(number), run.frame(number - 1));
+  return act === undefined ? '' : commandLabel(text, act.command, run.frame(number), run.frame(number - 1), scenario.cluster);
 }
 
 /** A branch is named after its first command that the other lacks. */

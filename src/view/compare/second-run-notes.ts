@@ -1,9 +1,8 @@
 /** Says how the commands of the second run depart from those of the first, and whether that rules out a conclusion. */
 import type { NodeId } from '#raft';
-import { type CommandNote, type CommandType, type Frame, type FrameNumber, followsRaft, mapPair, type Pair } from '#sim';
-import { commandLabel } from '../step/command-label.ts';
+import { type CommandNote, type CommandType, type FrameNumber, followsRaft, mapPair, type Pair } from '#sim';
 import type { NarratedRun } from '../step/run.ts';
-import { type TransferReport, transferSentences } from '../step/transfer-text.ts';
+import { sourceLabel, type TransferReport, transferSentences } from '../step/transfer-text.ts';
 import { summarize } from '../summary/summary.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
@@ -63,7 +62,7 @@ export function obstacleToConclusion(text: Catalogue, report: SecondRunReport, c
   if (otherRole !== undefined && isCarriedOver(command)) {
     const { node, isLeaderHere, isOtherLeaderless } = otherRole;
     const headline = isOtherLeaderless ? words.leaderless : words.headline(node);
-    return { text: headline, reason: words.reason(labelOf(text, report, command), isLeaderHere) };
+    return { text: headline, reason: words.reason(sourceLabel(text, report.source, command), isLeaderHere) };
   }
   const reason = sizeSentence(text, report, command) ?? transferSentences(text, { ...report, commands: [command] })[0];
   return { text: noConclusion, reason: reason ?? '' };
@@ -101,9 +100,5 @@ function isCarriedOver({ command, notRepeated, sizeEffect }: ReportedCommand): b
 
 function sizeSentence(text: Catalogue, report: SecondRunReport, command: ReportedCommand): string | undefined {
   const { sizeEffect } = command;
-  return sizeEffect && text.compare.sizeEffects[sizeEffect.type](sizeEffect.nodes, labelOf(text, report, command));
-}
-
-function labelOf(text: Catalogue, { source }: SecondRunReport, { command, sourceFrame }: ReportedCommand): string {
-  return commandLabel(text, command, source.frames[sourceFrame] as Frame, source.frames[sourceFrame - 1] as Frame);
+  return sizeEffect && text.compare.sizeEffects[sizeEffect.type](sizeEffect.nodes, sourceLabel(text, report.source, command));
 }

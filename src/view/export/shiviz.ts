@@ -1,6 +1,6 @@
 /** A run as a log for ShiViz: every event with its vector clock, which the viewer draws happens-before from. */
 
-import type { Frame, FrameNumber } from '#sim';
+import type { ClusterSetup, Frame, FrameNumber } from '#sim';
 import { nodeIn } from '#sim';
 import { eventSentences } from '../step/step-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -13,6 +13,7 @@ export function shivizLog(
   frameAt: (number: FrameNumber) => Frame,
   range: { readonly from: FrameNumber; readonly to: FrameNumber },
   text: Catalogue,
+  setup?: ClusterSetup,
 ): string {
   const lines = [SHIVIZ_PARSER, ''];
   const newest = new Map<string, Record<string, number>>();
@@ -26,7 +27,8 @@ export function shivizLog(
     clock[host] = (clock[host] ?? 0) + 1;
     newest.set(host, clock);
     clocks.set(number, clock);
-    lines.push(`${host} ${JSON.stringify(clock)}`, oneLine(`${number}: ${eventSentences(frame, frameAt(number - 1), text).headline}`));
+    const { headline } = eventSentences(frame, frameAt(number - 1), text, false, undefined, setup);
+    lines.push(`${host} ${JSON.stringify(clock)}`, oneLine(`${number}: ${headline}`));
   }
   return `${lines.join('\n')}\n`;
 }

@@ -1,10 +1,10 @@
-import type { Frame } from '#sim';
+import type { ClusterSetup, Frame } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { clausesOf } from './clauses.ts';
 import { sentences } from './context.ts';
 
 /** Returns the clauses about an event, with all of its consequences joined in `so`. */
-export function narrate(frame: Frame, previous: Frame | undefined, text: Catalogue) {
-  const { what, because, result, effect, so, details, outcomes } = clausesOf(frame, previous, text);
+export function narrate(frame: Frame, previous: Frame | undefined, text: Catalogue, setup?: ClusterSetup) {
+  const { what, because, result, effect, so, details, outcomes } = clausesOf(frame, previous, text, undefined, setup);
   return { what, because, so: sentences({ text }, result, effect, so, details, outcomes) };
 }

@@ -1,6 +1,6 @@
 /** Names a command in a few words, as a button would: "Crash node 1". */
 import type { NodeId } from '#raft';
-import { type Command, type Frame, nodeOf, regionFrame } from '#sim';
+import { type ClusterSetup, type Command, type Frame, nodeOf, regionFrame } from '#sim';
 import { namedType } from '../frame/looks.ts';
 import { opText } from '../log/request-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -9,9 +9,9 @@ import { commandText } from './commands.ts';
 import { contextOf } from './context.ts';
 
 /** `frame` is the command's own frame. A command without a short name gets the sentence of its step. */
-export function commandLabel(text: Catalogue, command: Command, frame: Frame, previous: Frame): string {
+export function commandLabel(text: Catalogue, command: Command, frame: Frame, previous: Frame, setup: ClusterSetup): string {
   const [after, before] = [frame, previous].map((each) => regionFrame(each, command.region ?? 1)) as [Frame, Frame];
-  return shortLabel(text, command, before) ?? commandText(contextOf(after, before, text), command).replace(/[.。]$/, '');
+  return shortLabel(text, command, before) ?? commandText(contextOf(after, before, text, setup), command).replace(/[.。]$/, '');
 }
 
 function shortLabel(text: Catalogue, command: Command, before: Frame): string | undefined {

@@ -44,6 +44,8 @@ export interface Context extends RunEvent {
   readonly text: Catalogue;
   /** The prepared change of the paper's algorithm, or the one that equals a broken rule. */
   readonly change?: ChangeId | undefined;
+  /** Without it, no sentence compares a value with the cluster's own. */
+  readonly setup?: ClusterSetup | undefined;
 }
 
 export function runEventOf(frame: Frame, previous: Frame | undefined): RunEvent {
@@ -56,7 +58,7 @@ export function runEventOf(frame: Frame, previous: Frame | undefined): RunEvent 
 
 export function contextOf(frame: Frame, previous: Frame | undefined, catalogue: Catalogue, setup?: ClusterSetup): Context {
   const text = textUnderRules(catalogue, frame, setup);
-  return { ...runEventOf(frame, previous), t: text.events, text, change: narratedChange(frame, setup) };
+  return { ...runEventOf(frame, previous), t: text.events, text, change: narratedChange(frame, setup), setup };
 }
 
 /** Returns the clients' calls that got their responses in this event. */

@@ -1,12 +1,12 @@
 /** Says what a changed cluster did differently with the commands of a run. */
 import type { NodeId } from '#raft';
-import type { Command, Frame, FrameNumber } from '#sim';
+import type { ClusterSetup, Command, Frame, FrameNumber } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { commandLabel } from './command-label.ts';
 
 /** The part of the result of `transferCommands` that is described. */
 export interface TransferReport {
-  readonly source: { readonly frames: readonly Frame[] };
+  readonly source: { readonly frames: readonly Frame[]; readonly scenario: { readonly cluster: ClusterSetup } };
   readonly keptLeader: NodeId | undefined;
   readonly commands: readonly ReportedCommand[];
 }
@@ -25,8 +25,7 @@ const MAX_NAMED = 4;
 export function transferSentences(text: Catalogue, { source, commands, keptLeader }: TransferReport): readonly string[] {
   const words = text.commands;
   const reasons: Readonly<Record<string, string>> = words.reasons;
-  const label = ({ command, sourceFrame }: ReportedCommand): string =>
-    commandLabel(text, command, source.frames[sourceFrame] as Frame, source.frames[sourceFrame - 1] as Frame);
+  const label = (command: ReportedCommand): string => sourceLabel(text, source, command);
   const missing = commands.filter(({ notRepeated }) => notRepeated !== undefined && notRepeated !== 'left-out');
   const named = missing
     .slice(0, MAX_NAMED)
@@ -39,4 +38,13 @@ export function transferSentences(text: Catalogue, { source, commands, keptLeade
   if (redirected?.redirectedTo !== undefined) sentences.push(words.redirected(label(redirected), redirected.redirectedTo));
   if (keptLeader !== undefined) sentences.push(words.keptLeader(keptLeader));
   return sentences;
+}
+
+/** Names a command as it was given in the original run. */
+export function sourceLabel(
+  text: Catalogue,
+  { frames, scenario }: TransferReport['source'],
+  { command, sourceFrame }: ReportedCommand,
+): string {
+  return commandLabel(text, command, frames[sourceFrame] as Frame, frames[sourceFrame - 1] as Frame, scenario.cluster);
 }

@@ -33,7 +33,7 @@ export function TextSection({ format }: { readonly format: 'mermaid' | 'shiviz' 
   const write = (last: FrameNumber): string => {
     if (format === 'mermaid') return mermaidText(diagramRun(session), range.from, last, text);
     const steps = { from: range.from, to: last };
-    return format === 'shiviz' ? shivizLog(frameAt, steps, text) : framesCsv(frameAt, steps);
+    return format === 'shiviz' ? shivizLog(frameAt, steps, text, session.setup()) : framesCsv(frameAt, steps);
   };
   return (
     <section className={styles.job} aria-label={tabs[format]}>

@@ -10,7 +10,7 @@ function told(id: string): readonly string[] {
   const scenario = presetScenario(id, undefined) ?? expect.unreachable();
   const { frames } = runScenario(scenario, (scenario.acts.at(-1)?.after ?? 0) + 600);
   return frames.map((frame, i) => {
-    const { what, because, so } = narrate(frame, frames[i - 1], EN);
+    const { what, because, so } = narrate(frame, frames[i - 1], EN, scenario.cluster);
     return [what, because, so].filter((sentence) => sentence !== undefined).join(' ');
   });
 }

@@ -18,7 +18,7 @@ export function ReplacedCommands({ className = '' }: { readonly className?: stri
   const { notices, screen, commands } = text;
   const count = useSessionState(({ replacedCommands }) => replacedCommands);
   const only = useSessionState(({ firstReplaced }) => (count === 1 ? firstReplaced : undefined));
-  const name = only && commandLabel(text, only.command, only.frame, only.previous);
+  const name = only && commandLabel(text, only.command, only.frame, only.previous, session.setup());
   const dismiss = (): void => session.store.setState({ replacedCommands: 0 });
   return (
     <div className={`${styles.notice} ${className}`} role="alert" data-part="replaced-commands" data-paper="no">

@@ -22,7 +22,7 @@ export function dividerAt(context: Context, frame: Frame): Divider | undefined {
   const { run, text } = context;
   const previous = run.frame(number - 1);
   const groups = groupsAt(context, number);
-  const name = shortName(command, text) ?? commandLabel(text, command, frame, previous);
+  const name = shortName(command, text) ?? commandLabel(text, command, frame, previous, run.setup());
   if (groups.length === 0 || groups.join('|') === groupsAt(context, number - 1).join('|'))
     return { type: 'divider', ...atStep(frame), wordings: [name], groups };
   const sides = (gap: string, bar: string): string => groups.map((group) => idRanges(group, 4).join(gap)).join(bar);

@@ -31,11 +31,10 @@ export function restartReason(context: Context): string | undefined {
   return after?.health !== 'up' || after.state !== 'StateFollower' || isDamaged ? undefined : t.restartReason(after.term, after.commit);
 }
 
-/** As quick as all the others: it is healed. */
-export function flushLatencyText({ t, text, frame }: Context, { node, micros }: CommandOf<'flush-latency'>): string {
-  const others = frame.nodes.filter(({ id }) => id !== node);
-  const asOthers = others.length > 0 && others.every(({ faults }) => faults.flushLatency === micros);
-  return asOthers ? text.faults.told.slowEnds(node) : t.flushLatency(node, micros);
+/** A disk is repaired when it returns to the latency with which the cluster was set up. */
+export function flushLatencyText({ t, text, before, setup }: Context, { node, micros }: CommandOf<'flush-latency'>): string {
+  const isRepair = micros === setup?.flushLatency && micros !== before?.faults.flushLatency;
+  return isRepair ? text.faults.told.slowEnds(node) : t.flushLatency(node, micros);
 }
 
 export function diskCapacityText({ t, text }: Context, { node, bytes }: CommandOf<'disk-capacity'>): string {
@@ -92,8 +91,10 @@ export const FAULT_SO: Partial<Record<Command['type'], So>> = {
     const back = factOf(context, 'Recovered');
     return back === undefined ? undefined : context.text.screen.sentences(recoverySteps(context.text, back, context.after?.commit));
   },
-  'flush-latency': ({ text, after, before }) =>
-    (after?.faults.flushLatency ?? 0) > (before?.faults.flushLatency ?? 0) ? text.faults.told.slowSo() : undefined,
+  'flush-latency': ({ text, after, before, setup }) => {
+    const isSlower = (after?.faults.flushLatency ?? 0) > Math.max(before?.faults.flushLatency ?? 0, setup?.flushLatency ?? 0);
+    return isSlower ? text.faults.told.slowSo() : undefined;
+  },
   'tick-period': ({ text, after }) => {
     const perMille = after?.faults.tickPerMille ?? TICK_PER_MILLE.asSetUp;
     return perMille === TICK_PER_MILLE.asSetUp ? undefined : text.faults.told.tickPeriodSo(perMille > TICK_PER_MILLE.asSetUp);

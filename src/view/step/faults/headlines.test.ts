@@ -71,3 +71,11 @@ test('a cut within one side of a partition is named, and the partition is not an
     'Some links are restored',
   ]);
 });
+
+test('a disk is repaired by the cluster’s own latency, and not by that of the other disks', () => {
+  const setLatency = (node: number, micros: number): Command => ({ type: 'flush-latency', node, micros });
+  const { flushLatency } = DEFAULT_SETUP;
+  const headlines = headlinesOf(...[1, 2, 3, 4, 5].map((node) => setLatency(node, 120_000)), setLatency(2, flushLatency));
+  expect(headlines.slice(-2)).toEqual(['An fsync on node 5 now takes 120 ms', 'Node 2’s disk has its normal speed again']);
+  expect(headlinesOf(setLatency(1, flushLatency))).toEqual(['An fsync on node 1 now takes 1.5 ms']);
+});

@@ -37,7 +37,7 @@ function groupLabel(group: Group, text: Catalogue): string | undefined {
 }
 
 function labelOf(run: NarratedRun, { command, frame }: GivenCommand, text: Catalogue): string {
-  return ownLabel(command, run.frame(frame), text) ?? commandLabel(text, command, run.frame(frame), run.frame(frame - 1));
+  return ownLabel(command, run.frame(frame), text) ?? commandLabel(text, command, run.frame(frame), run.frame(frame - 1), run.setup());
 }
 
 /** Returns undefined if the command's ordinary label reads well in a scene. */
