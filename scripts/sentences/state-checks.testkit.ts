@@ -97,11 +97,17 @@ export const STATE_CHECKS = [
   ['outcome.running', `running: ${SHARE}; ${MAJORITY}`, (run, ...share) => run.last.nodes.some((node) => isShare(run, node, runs, share))],
   [
     'outcome.divided',
-    `(?:a partition divides the running nodes into (.*)|faulty links keep the running nodes apart); ${MAJORITY}`,
+    `(?:a partition divides the running voters into (.*)|faulty links keep the running voters apart); ${MAJORITY}`,
     (run, sides = '') => {
       const groups = (sides.match(/\{.*?\}/g) ?? []).map(numbersIn);
       const isCutOff = (group) => groups.flat().every((to) => group.includes(to) || group.every((from) => linkOf(run, from, to).cut));
-      return run.last.links.length > 0 && groups.every(isCutOff) && groups.flat().every((id) => runs(run.node(id)));
+      const running = run.last.nodes.filter(runs).map(({ id }) => id);
+      const areSidesOf = ({ conf }) => {
+        const halves = [conf.voters, conf.votersOutgoing].filter((half) => half.length > 0);
+        const isMajority = (group) => halves.every((half) => 2 * half.filter((id) => group.includes(id)).length > half.length);
+        return !groups.some(isMajority) && groups.flat().every((id) => running.includes(id) && halves.flat().includes(id));
+      };
+      return run.last.links.length > 0 && groups.every(isCutOff) && run.last.nodes.some(areSidesOf);
     },
   ],
   ['outcome.noElection', 'no election can succeed', isForecast],

@@ -46,5 +46,20 @@ test('where a partition prevents every election, the sentence names its sides', 
   const run = led({})
     .give(crash(1))
     .give(partition([1, 2, 3], [4, 5]));
-  expect(gistAtOutcome(run).text).toContain('A partition divides the running nodes into {2, 3} and {4, 5}');
+  expect(gistAtOutcome(run).text).toContain('A partition divides the running voters into {2, 3} and {4, 5}');
+});
+
+test('the sides of a partition leave out a learner, which cannot make a majority', () => {
+  const run = led({ voters: 3, learners: 1, firstTimeouts: [150, 290, 290] }).give(crash(1), partition([1, 3], [2, 4]));
+  expect(gistAtOutcome(run).text).toContain('A partition divides the running voters into {3} and {2}; a majority is 2.');
+});
+
+test('a partition is not blamed if one of its sides has a majority', () => {
+  const cuts = [
+    [2, 3],
+    [3, 4],
+    [4, 2],
+  ].map(([from, to]) => ({ type: 'cut', from, to, both: false }));
+  const run = led({}).give(crash(1), partition([1, 2, 3, 4], [5]), ...cuts);
+  expect(gistAtOutcome(run).text).toContain('Faulty links keep the running voters apart; a majority is 3.');
 });

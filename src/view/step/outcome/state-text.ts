@@ -2,10 +2,11 @@
 
 import { decodeRequest } from '#node';
 import type { Index, NodeId } from '#raft';
-import { decides, entryAt, type Frame, lastIdOf, type NodeView, nodeOf } from '#sim';
+import { decides, entryAt, type Frame, hasMajority, lastIdOf, type NodeView, nodeOf } from '#sim';
 import { commandName } from '../../log/cell-text.ts';
 import { isRunning } from '../../network/channels.ts';
 import { sidesOf } from '../../network/partition.ts';
+import { configurationOf, isVoter } from '../../network/reach.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { type ElectionFinding, type Evidence, hasFlowingWrites, type LeaderFinding, type SettledState } from './outcome.ts';
 
@@ -37,16 +38,20 @@ function electionParts(state: ElectionFinding & Evidence, frame: Frame, { outcom
     case 'majority-down':
       return { headline: words.majorityDown, facts: [words.running(state.running)], rule: words.noElection };
     case 'majority-cut':
-      return { headline: words.majorityCut, facts: [words.divided(runningSides(frame), state.running)], rule: words.noElection };
+      return { headline: words.majorityCut, facts: [words.divided(dividedVoters(frame), state.running)], rule: words.noElection };
     case 'no-leader':
       return { headline: words.noLeader, facts: [], rule: words.needsTimeout };
   }
 }
 
-/** Returns the running nodes on each side of the partition. */
-export function runningSides({ nodes, links }: Frame): readonly (readonly NodeId[])[] {
-  const sides = sidesOf(nodes.length, links).map((side) => side.filter((id) => isRunning(nodeOf(nodes, id))));
-  return sides.filter((side) => side.length > 0);
+/** Returns the running voters on each side of a partition. The list is empty unless the partition leaves every side without a majority. */
+export function dividedVoters(frame: Frame): readonly (readonly NodeId[])[] {
+  const { nodes, links } = frame;
+  const conf = configurationOf(frame);
+  const sides = sidesOf(nodes.length, links)
+    .map((side) => side.filter((id) => isVoter(conf, id) && isRunning(nodeOf(nodes, id))))
+    .filter((side) => side.length > 0);
+  return sides.length < 2 || sides.some((side) => hasMajority(conf, (id) => side.includes(id))) ? [] : sides;
 }
 
 function leaderParts(state: LeaderFinding & Evidence, frame: Frame, text: Catalogue): StateParts {

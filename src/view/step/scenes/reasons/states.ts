@@ -1,8 +1,8 @@
 /** The reasons of scenes whose subject is a node that has come back, or the state in which the run has settled. */
-import { followsRaft, halvesOf, hasMajority } from '#sim';
+import { followsRaft, halvesOf } from '#sim';
 import { configurationOf } from '../../../network/reach.ts';
 import type { CatchUp } from '../../../summary/facts.ts';
-import { runningSides, stateParts } from '../../outcome/state-text.ts';
+import { dividedVoters, stateParts } from '../../outcome/state-text.ts';
 import { countOfVoters, replacedLeader } from './leaders.ts';
 import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
 
@@ -33,9 +33,7 @@ function lagOfReturnedNodes({ state, summary, frame, text }: SceneScope): Candid
 
 /** Returns undefined unless a partition leaves no side with a majority of running voters. */
 function division({ frame, text }: SceneScope): Candidate {
-  const conf = configurationOf(frame);
-  const sides = runningSides(frame);
-  if (sides.length < 2 || sides.some((side) => hasMajority(conf, (id) => side.includes(id)))) return undefined;
-  const voters = halvesOf(conf, () => true);
-  return text.outcome.divided(sides, voters);
+  const sides = dividedVoters(frame);
+  const voters = halvesOf(configurationOf(frame), () => true);
+  return sides.length === 0 ? undefined : text.outcome.divided(sides, voters);
 }

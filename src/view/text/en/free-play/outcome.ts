@@ -55,7 +55,7 @@ export const OUTCOME_EN = {
   majorityCut: 'No leader: no node reaches a majority.',
   divided: (sides: readonly (readonly NodeId[])[], halves: readonly Half[]): string => {
     const groups = sides.length > 3 ? `${sides.length} groups` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' and ');
-    const cause = sides.length > 1 ? `A partition divides the running nodes into ${groups}` : 'Faulty links keep the running nodes apart';
+    const cause = sides.length > 1 ? `A partition divides the running voters into ${groups}` : 'Faulty links keep the running voters apart';
     return `${cause}; ${majority(halves)}.`;
   },
   noElection: 'No election can succeed.',
