@@ -22,6 +22,7 @@ function problemsOfRow(run, { first, last, step, result: { headline, reason, fur
   Object.assign(evidence, { text, subjects: evidence.requests, next: run.frame(Math.min(run.ownCommands.head(), step + 1)) });
   const problems = problemsOfText(evidence, text);
   if (isSafe && (lettersOf(reason ?? '') > MOST_LETTERS || reason?.split('. ').length > 2)) problems.push(`Too long: ${reason}`);
+  if (/(?:is|are) committed, and .* (?:is|are) committed/.test(headline)) problems.push(`Repeats its verb: ${headline}`);
   if (first === last && stepAt(run, step).sentences(EN).headline.text !== headline) problems.push(`The step does not say: ${headline}`);
   return problems.map((problem) => `step ${step}: ${problem}`);
 }

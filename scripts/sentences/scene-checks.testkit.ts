@@ -22,11 +22,11 @@ export const isMajority = ({ voters, votersOutgoing }, counts) =>
 const stepsOf = (run) => run.frames.slice(run.from + 1);
 export const entryOf = (run, request, node) => node && entriesOf(node.log).find((entry) => run.isEntryOf(request, entry));
 
-/** Makes a check of "x=1", "x=1 and x=2" or "3 writes". */
+/** Makes a check of "x=1", "x=1 and x=2", "3 writes" or "3 requests". */
 const ofWrites = (passes) => (run, words) => {
-  const count = /^(\d+) writes$/.exec(words)?.[1];
+  const [, count, noun] = /^(\d+) (writes|requests)$/.exec(words) ?? [];
   if (count === undefined) return words.split(' and ').every((name) => named(passes)(run, name));
-  return run.requests.filter((each) => each.kind.type === 'write' && passes(run, each)).length >= +count;
+  return run.requests.filter((each) => (noun === 'requests' || each.kind.type === 'write') && passes(run, each)).length >= +count;
 };
 
 /** Makes a check of a sentence that names a node and then a request. */

@@ -166,6 +166,7 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
       ['x=7', 'x=8'],
     ],
   },
+  'scenes.requests': { names: [['甲', '乙', '甲'], WORDS] },
   'scenes.reason.cutOff': { reached: [HALVES.slice(0, 1), HALVES] },
   'summary.label.change': { changes: CHANGES },
   'summary.name.change': { changes: CHANGES },

@@ -6,14 +6,15 @@ import { describeOutcome, type OutcomeText } from '../outcome/describe.ts';
 import { headlineOf, newLeaderClause } from '../outcome/headline.ts';
 import type { Outcome } from '../outcome/outcome.ts';
 import { outcomeStart } from '../outcome/outcome-at.ts';
-import { requestClause, requestName } from '../outcome/request-text.ts';
+import { requestName } from '../outcome/request-text.ts';
 import { mainCatchUp, returnClauses } from '../outcome/return-text.ts';
 import { stateParts } from '../outcome/state-text.ts';
 import type { NarratedRun } from '../run.ts';
-import { findingsOf, isInherited, type RequestGroup } from './findings.ts';
+import { findingsOf, isInherited } from './findings.ts';
 import { candidateOfCommand } from './reasons/leaders.ts';
 import { type HeadlineSubject, sceneReason } from './reasons/scene-reason.ts';
 import type { SceneScope } from './reasons/scope.ts';
+import { requestClauses } from './request-clauses.ts';
 
 /** The clauses that follow the headline. The summary has any others. */
 const MOST_FURTHER_CLAUSES = 3;
@@ -110,12 +111,12 @@ function stateHeadline({ state, summary, frame, text }: SceneScope): string {
 
 /** Returns the clauses of the headline, and the words of those for which it has no room. */
 function clausesOf(scope: SceneScope): readonly [main: readonly Clause[], further: readonly string[]] {
-  const { summary, groups, winner, survivor, text } = scope;
+  const { summary, winner, survivor, text } = scope;
   const words = text.scenes.clause;
   const { acknowledged = 0, discarded = [] } = summary.steady ?? {};
   const news = [
     leaderClause(scope),
-    ...groups.map((group): Clause => ({ words: groupClause(scope, group), subject: { type: 'request', group } })),
+    ...requestClauses(scope).map(({ words, group }): Clause => ({ words, subject: { type: 'request', group } })),
     survivor && { words: text.summary.headline.survives(requestName(survivor, text)), subject: NO_SUBJECT },
     discarded.length > 0 ? { words: words.steadyDiscarded(discarded.length), subject: NO_SUBJECT } : undefined,
   ].filter((clause) => clause !== undefined);
@@ -140,16 +141,4 @@ function leaderClause(scope: SceneScope): Clause | undefined {
   const words = newLeaderClause(scope, from);
   if (words !== undefined) return { words, subject: winner === undefined ? NO_SUBJECT : { type: 'takeover', leadership: winner } };
   return deposed && { words: text.scenes.clause.steppedDown(deposed.node), subject: { type: 'step-down', leadership: deposed } };
-}
-
-function groupClause({ frame, text }: SceneScope, { status, requests, latest }: RequestGroup): string {
-  const { clause, writes } = text.scenes;
-  const names = requests.map((fate) => requestName(fate, text));
-  const isWrite = latest.kind.type === 'write';
-  const isOne = names.length === 1;
-  if (status === 'doomed') return clause.doomed(writes(names));
-  // The reason says that a client got no response.
-  if (isWrite && (status === 'done' || status === 'unconfirmed')) return (isOne ? text.summary.clause : clause).committed(writes(names));
-  if (isOne) return requestClause(latest, frame, text);
-  return clause[status === 'discarded' || status === 'refused' ? status : 'uncommitted'](writes(names));
 }

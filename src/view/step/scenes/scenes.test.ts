@@ -69,3 +69,9 @@ test('the routine step before the first command announces that command, and mark
   expect([headline.text, reason.text]).toEqual(['Next: Crash nodes 1 and 2, write x=7 at node 3', 'Node 3 is the leader.']);
   expect([...marksOf(step.marks, 'cause'), ...marksOf(step.marks, 'halo')]).toEqual([]);
 });
+
+test('a write and a membership change that are committed in one scene share their verb', () => {
+  const changes = [{ type: 'ConfChangeRemoveNode', nodeId: 1 }];
+  const removal = () => ({ type: 'conf-change', node: 3, changes, transition: 'ConfChangeTransitionAuto', v1: false });
+  expect(resultsOf(demonstrate({}, [write(7), removal]))[0].headline).toBe('x=7 and the removal of node 1 are committed.');
+});

@@ -56,6 +56,8 @@ export const SCENES_EN = {
     stopWrites: 'Stop the steady writes',
   },
   writes: (names: readonly string[]): string => (names.length > 2 ? `${names.length} writes` : list(names)),
+  /** Not all of them are writes. */
+  requests: (names: readonly string[]): string => (names.length > 2 ? `${names.length} requests` : list(names)),
   entryOfTerm: (term: Term, isNoOp: boolean): string => `${isNoOp ? 'the no-op' : 'an entry'} of term ${term}`,
   clause: {
     committed: (writes: string): string => `${writes} are committed`,

@@ -43,6 +43,7 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
     stopWrites: '停止持续写入',
   },
   writes: (names) => (names.length > 2 ? `${names.length} 次写入` : tight(names.join(' 和 '))),
+  requests: (names) => (names.length > 2 ? `${names.length} 个请求` : tight(names.join(' 和 '))),
   entryOfTerm: (term, isNoOp) => `任期 ${term} 的${isNoOp ? '空条目' : '一个条目'}`,
   clause: {
     committed: (writes) => tight(`${writes} 已提交`),
