@@ -117,6 +117,20 @@ export const atStepDown =
         node === +id && ended > run.from && run.node(id, ended).health === 'up' && passes(run.frames[ended], run.node(id, ended), ...words),
     );
 
+/** The leader has sent an entry that its receiver lacked and its own snapshot covered, while its log had as many as the sentence says. */
+function sentKeptEntries(run, id, bound, count = '1') {
+  const snapshots = run.factsOf('SnapshotTaken', 'SnapshotInstalled').filter(({ node }) => node === +id);
+  const isKeptEntry = ({ number, event: { flight } }) => {
+    if (flight?.message.from !== +id) return false;
+    const snapshot = snapshots.findLast(({ step }) => step <= flight.sentIn)?.fact.snapshot.index ?? 0;
+    const kept = entriesOf(run.node(id, flight.sentIn).log).filter(({ index }) => index <= snapshot).length;
+    const lacks = (entry) => entry.index <= snapshot && !hasCommitted(run.node(flight.message.to, number - 1), entry);
+    const isCount = bound === 'the last' ? kept === +count : kept < +count && run.setup.catchUpEntries === +count;
+    return isCount && flight.message.entries.some(lacks);
+  };
+  return stepsOf(run).some(isKeptEntry) && !run.factsOf('SnapshotSent').some(({ step, node }) => step > run.from && node === +id);
+}
+
 const WRITES = `(\\d+ writes|[^,]+?)`;
 
 export const SCENE_CHECKS = [
@@ -206,6 +220,11 @@ export const SCENE_CHECKS = [
     'scenes.reason.removed',
     `${NODE} stepped down because it was no longer a voter`,
     atStepDown((_, { id, conf }) => !conf.voters.includes(id)),
+  ],
+  [
+    'scenes.reason.keptEntries',
+    `${NODE} sent no snapshot, because its log keeps (the last|up to) (?:one|${NUMBER}) of the entries that the snapshot covers`,
+    sentKeptEntries,
   ],
   [
     'scenes.reason.caughtUp',

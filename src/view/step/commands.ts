@@ -15,6 +15,7 @@ import { narrateCampaign } from './elections/campaign.ts';
 import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartReason, restartText } from './faults/commands.ts';
 import { manualClauses } from './manual/topic.ts';
 import { proposalResult } from './replication/proposal.ts';
+import { keptEntries } from './snapshots/kept-entries.ts';
 import { snapshotRestartText } from './snapshots/paper.ts';
 
 /** A command that speaks HTTP to the port at which etcdctl speaks gRPC. */
@@ -59,12 +60,17 @@ const SO: Partial<Record<Command['type'], (context: Context) => string | undefin
   drop: dropSo,
   'add-machine': ({ t, frame }) => (newcomersOf(frame).includes(frame.nodes.length) ? t.notYetMember(frame.nodes.length) : undefined),
   request: requestSo,
-
-  snapshot: (context) => {
-    const taken = factOf(context, 'SnapshotTaken');
-    return taken === undefined ? context.t.nothingToSnapshot() : context.t.snapshotTakenSo(taken.snapshot.index, taken.compactedTo);
-  },
+  snapshot: snapshotSo,
 };
+
+function snapshotSo(context: Context): string {
+  const { t, setup } = context;
+  const taken = factOf(context, 'SnapshotTaken');
+  if (taken === undefined) return t.nothingToSnapshot();
+  const { snapshot, compactedTo } = taken;
+  const kept = setup && keptEntries(setup, snapshot.index, compactedTo);
+  return kept === undefined ? t.snapshotTakenSo(snapshot.index, compactedTo) : t.snapshotKeepsSo(snapshot.index, kept);
+}
 
 function filterSo({ frame, text }: Context): string | undefined {
   return frame.links.some(({ drops, holds }) => drops.length + holds.length > 0) ? text.faults.told.filterSo() : undefined;

@@ -89,6 +89,7 @@ const changeMembers =
 export const write = (value, node) => request({ type: 'put', key: 'x', value: `${value}` }, node);
 export const read = (node) => request({ type: 'get', key: 'x' }, node);
 export const [crash, restart, pause, resume, campaign] = ['crash', 'restart', 'pause', 'resume', 'campaign'].map(onNodes);
+export const snapshot = onNodes('snapshot');
 export const partition =
   (...groups) =>
   () => ({ type: 'partition', groups });
@@ -126,6 +127,7 @@ const SCRIPTS = {
   'forced-election': [{}, write(7), campaign(1)],
   'check-quorum': [{ preVote: true, checkQuorum: true }, isolateLeader, write(7, 3), heal],
   'snapshot-catch-up': [{ snapshotEvery: 3, catchUpEntries: 1 }, crash(1), ...[1, 2, 3, 4, 5].map((value) => write(value)), restart(1)],
+  'snapshot-not-needed': [{}, crash(1), [1, 2, 3, 4].map((value) => write(value)), snapshot(3), restart(1)],
   'steady-writes': [{}, () => ({ type: 'write-every', micros: 50_000 }), crash(1), crashLeader],
   'joint-consensus': [
     {},

@@ -5,6 +5,7 @@ import type { Command, CommandNote, LossReason, PlacementReach } from '#sim';
 import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
+import { lastOf } from './reasons.ts';
 
 /** `write`: the name of what the entries hold, such as `x=7`. */
 const entries = (from: Index, to: Index, write?: string): string =>
@@ -175,6 +176,8 @@ export const EVENTS_EN = {
   snapshotTaken: (node: NodeId, index: Index) => `${ref.Node(node)} takes a snapshot up to ${ref.entry(index)}.`,
   snapshotTakenSo: (snapshot: Index, to: Index) =>
     `The snapshot covers all entries up to ${snapshot}; ${to === 0 ? 'the log is not compacted' : `the log is compacted up to ${ref.entry(to)}`}.`,
+  snapshotKeepsSo: (snapshot: Index, kept: number) =>
+    `The snapshot covers all entries up to ${snapshot}. The log keeps ${lastOf(kept, snapshot)} of them, so only a follower that lacks more than ${kept === 1 ? 'one' : kept} needs the snapshot.`,
   nothingToSnapshot: () => 'Nothing happens: no entry has been applied since the last snapshot.',
   snapshotNeeded: (node: NodeId, to: NodeId) => `${ref.Node(node)} will send ${ref.node(to)} a snapshot.`,
   snapshotSent: (node: NodeId, to: NodeId, index: Index) => `${ref.Node(node)} sends ${ref.node(to)} a snapshot up to ${ref.entry(index)}.`,

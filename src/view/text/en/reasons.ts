@@ -354,3 +354,9 @@ export const REASONS_EN = {
   endpointsInTurn: () => 'A client tries its endpoints in turn.',
   feedbackBecause: (ok: boolean) => (ok ? 'The snapshot arrived.' : 'The snapshot was lost on the network.'),
 };
+
+/** Names the entries that a log keeps out of the `all` that a snapshot covers. */
+export function lastOf(kept: number, all: number): string {
+  if (kept > all) return `up to ${kept}`;
+  return kept === 1 ? 'the last one' : `the last ${kept}`;
+}

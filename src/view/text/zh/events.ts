@@ -6,7 +6,7 @@ import type { EVENTS_EN, MemberChange } from '../en/events.ts';
 import { idRanges } from '../id-ranges.ts';
 import { refer, referToEntries } from '../references.ts';
 import { ref } from './names.ts';
-import { entries, entry, list, logEnd, ms, tight } from './words.ts';
+import { entries, entry, lastOf, list, logEnd, ms, tight } from './words.ts';
 
 type Events = Words<typeof EVENTS_EN>;
 
@@ -133,6 +133,8 @@ const REPLICATION = {
   snapshotIgnored: (node, index) => `${ref.node(node)} 忽略截至${ref.entry(index)} 的快照。`,
   snapshotTaken: (node, index) => `${ref.node(node)} 生成截至${ref.entry(index)} 的快照。`,
   snapshotTakenSo: (snapshot, to) => `快照覆盖截至 ${snapshot} 的所有条目；日志${to === 0 ? '未压缩' : `已压缩至${ref.entry(to)}`}。`,
+  snapshotKeepsSo: (snapshot, kept) =>
+    `快照覆盖截至 ${snapshot} 的所有条目。日志仍保留其中${lastOf(kept, snapshot)}，因此只有缺少超过 ${kept} 条的跟随者才需要快照。`,
   nothingToSnapshot: () => '操作无效：自上次快照以来没有应用任何条目。',
   snapshotNeeded: (node, to) => `${ref.node(node)} 将向${ref.node(to)} 发送快照。`,
   snapshotSent: (node, to, index) => `${ref.node(node)} 向${ref.node(to)} 发送截至${ref.entry(index)} 的快照。`,

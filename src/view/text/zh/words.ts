@@ -25,3 +25,6 @@ export const counts = ([one, old]: readonly CountText[]): string => {
   if (one === undefined) return nodes([]);
   return old === undefined ? count(one) : `新配置中的${count(one)}和旧配置中的${count(old)}`;
 };
+
+/** The entries that a log keeps out of the `all` that a snapshot covers. */
+export const lastOf = (kept: number, all: number): string => (kept > all ? `至多 ${kept} 条` : `最后 ${kept} 条`);

@@ -5,12 +5,13 @@ import type { CatchUp } from '../../../summary/facts.ts';
 import { dividedVoters, stateParts } from '../../outcome/state-text.ts';
 import { countOfVoters, replacedLeader } from './leaders.ts';
 import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
+import { unneededSnapshot } from './unneeded-snapshot.ts';
 
 export function catchUpReason(scope: SceneScope, catchUp: CatchUp): Candidate {
   const words = scope.text.scenes.reason;
   if (catchUp === 'behind') return interruption(scope) ?? lagOfReturnedNodes(scope);
   if (!isSound(scope)) return undefined;
-  return catchUp === 'entries' ? words.caughtUp : words.snapshot;
+  return catchUp === 'entries' ? (unneededSnapshot(scope) ?? words.caughtUp) : words.snapshot;
 }
 
 export function stateReason(scope: SceneScope): Candidate {

@@ -1,9 +1,9 @@
 /** English: the scenes that the user's commands make, and their list. */
-import type { NodeId, Term } from '#raft';
+import type { Index, NodeId, Term } from '#raft';
 import type { Half } from '#sim';
 import type { Absence } from '../../../step/scenes/reasons/absent-voters.ts';
 import { ref } from '../names.ts';
-import { some } from '../reasons.ts';
+import { lastOf, some } from '../reasons.ts';
 import { capitalized, list, majority, share, verb } from './outcome.ts';
 import { opening } from './summary.ts';
 
@@ -120,6 +120,8 @@ export const SCENES_EN = {
     forwarded: (node: NodeId, name: string, to: NodeId, wasDown: boolean): string =>
       `${ref.Node(node)} forwarded ${name} to ${ref.node(to)}, ${wasDown ? 'which was down' : 'but that message was lost'}.`,
     snapshot: 'A leader sends a snapshot when its log no longer has the entries that it needs to send.',
+    keptEntries: (node: NodeId, kept: number, snapshot: Index): string =>
+      `${ref.Node(node)} sent no snapshot, because its log keeps ${lastOf(kept, snapshot)} of the entries that the snapshot covers.`,
     caughtUp: 'A leader sends each follower the entries that it lacks.',
   },
   all: 'All scenes',

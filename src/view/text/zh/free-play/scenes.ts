@@ -5,7 +5,7 @@ import type { Words } from '../../catalogue.ts';
 import type { SCENES_EN } from '../../en/free-play/scenes.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
-import { tight } from '../words.ts';
+import { lastOf, tight } from '../words.ts';
 import { majority, share } from './outcome.ts';
 
 const ABSENT: Readonly<Record<Absence['cause'], (leader: NodeId) => string>> = {
@@ -96,6 +96,8 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
     forwarded: (node, name, to, wasDown) =>
       tight(`${ref.node(node)} 把 ${name} 转发给了${ref.node(to)}，但${wasDown ? '后者已宕机' : '这条消息丢失了'}。`),
     snapshot: '日志中已没有需要发送的条目时，领导者会改为发送快照。',
+    keptEntries: (node, kept, snapshot) =>
+      `${ref.node(node)} 没有发送快照，因为快照覆盖的条目中，${lastOf(kept, snapshot)}仍保留在它的日志里。`,
     caughtUp: '领导者会把每个跟随者缺少的条目发给它。',
   },
   all: '所有幕',
