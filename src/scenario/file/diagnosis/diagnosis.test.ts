@@ -91,3 +91,64 @@ test.each([
 test('a word that begins with "follower" still means the first follower', () => {
   expect(runSteps('let follower2 = 4; crash follower2').scenario).toEqual(runSteps('crash 2').scenario);
 });
+
+const PRE_VOTE = ['preVote: on'];
+
+test.each([
+  [3, 'cut old <-> f; expect node old is leader for 3s'],
+  [5, 'cut old -> f; expect leader old for 3s'],
+  [3, 'cut old <-> f; expect established old for 3s'],
+  [3, 'cut old <-> f; expect leader == old for 3s'],
+  [3, 'cut old <-> f; wait 1s; expect node old is leader'],
+])('with %i voters and PreVote alone, "%s" is told to add CheckQuorum', (voters, steps) => {
+  const [failure] = runSteps(steps, voters, PRE_VOTE).expectations;
+  expect(failedExpectationText(EN, failure)).toMatch(/did not protect node 1: its followers granted node 2 .*“checkQuorum: on”/);
+  expect(failure.hint.zh).toMatch(/没能保护节点 1.*“checkQuorum: on”/);
+});
+
+test('the advice about CheckQuorum makes the expectation hold', () => {
+  const { expectations } = runSteps('cut old <-> f; expect node old is leader for 3s', 3, [...PRE_VOTE, 'checkQuorum: on']);
+  expect(expectations).toMatchObject([{ ok: true }]);
+});
+
+test.each([
+  ['cut old <-> f; expect leader old for 3s', []],
+  ['isolate old; expect leader old for 3s', PRE_VOTE],
+  ['crash old; wait 1s; expect node old is leader', PRE_VOTE],
+  ['transfer-leader old to f; expect leader old for 3s', PRE_VOTE],
+  ['cut old <-> f; expect leader f', PRE_VOTE],
+  ['cut old <-> f; when leader f: crash f; expect leader f', PRE_VOTE],
+])('"%s" with the options %j is not told to add CheckQuorum, which would not help', (steps, options) => {
+  const [failure] = runSteps(steps, 3, options).expectations;
+  expect(failure.ok).toBe(false);
+  expect(failedExpectationText(EN, failure)).not.toContain('checkQuorum');
+});
+
+test.each([
+  ['manual on; timeout f; crash 3; restart 3; deliver RequestVote f -> 3', 'RequestVote from node 2 to node 3'],
+  ['crash 3; manual on; timeout f; restart 3; deliver RequestVote f -> 3', 'RequestVote from node 2 to node 3'],
+  ['put x = 1 at old; crash 3; wait 100ms; drop AppendEntries old -> 3', 'AppendEntries from node 1 to node 3'],
+  ['manual on; timeout f; crash 1; crash 3; deliver RequestVote', 'RequestVote from node 2 to node 3'],
+])('"%s" is told that a crash has lost its message, and gets no other help', (steps, message) => {
+  const { hint } = runSteps(steps, 3).trouble;
+  expect(hint.en).toBe(
+    `The last ${message} was lost, because node 3 had crashed. A lost message does not come back when its receiver restarts.`,
+  );
+  expect(hint.zh).toContain('已丢失，因为节点 3 当时已宕机');
+});
+
+test('a message to a node that has stopped itself is not blamed on a crash', () => {
+  const { hint } = runSteps('fail-flush 3; put x = 1 at old; wait 100ms; manual on; timeout f; deliver RequestVote f -> 3', 3).trouble;
+  expect(hint.en).toContain('because node 3 was not running');
+});
+
+test.each([
+  ['on another link', 'manual on; timeout f; crash 3; deliver RequestVote f -> 1; deliver RequestVote f -> 1'],
+  [
+    'before a later one arrived',
+    'manual on; timeout f; crash 3; restart 3; timeout f; deliver RequestVote f -> 3; deliver RequestVote f -> 3',
+  ],
+])('a message that a crash has lost %s is not blamed', (_, steps) => {
+  expect(runSteps(steps, 3).trouble).toMatchObject({ code: 'no-message' });
+  expect(runSteps(steps, 3).trouble.hint).toBeUndefined();
+});

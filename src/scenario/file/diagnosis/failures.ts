@@ -1,5 +1,5 @@
 /** Explains a failed expectation, or a step that could not be taken, and names the usual remedy. */
-import { type ClusterSetup, type Frame, leaderOf } from '#sim';
+import { type ClusterSetup, type Flight, type Frame, leaderOf, nodeOf } from '#sim';
 import { allAgree } from '../../condition/leaders.ts';
 import { messageNameOf, messageTypeOf } from '../../condition/message-names.ts';
 import type { Claim } from '../expect.ts';
@@ -8,6 +8,7 @@ import type { Action, FileStep } from '../read.ts';
 import type { Diagnosis } from '../run-result.ts';
 import type { Trouble } from '../run-state.ts';
 import { describeActual, type RunState, shortened } from './actual.ts';
+import { leaderDeposedByPreVote } from './pre-vote.ts';
 import { actionText, isAbsence, latestWrite, type Mention } from './step-review.ts';
 import { inBothLanguages, type Phrase } from './text/index.ts';
 
@@ -20,6 +21,8 @@ export function diagnoseExpectation(action: Action & { type: 'expect' }, text: s
   if (claim.subject?.keyword === 'no' && (!throughout || !hasWaited)) return { actual, ...hint((words) => words.staysLeader) };
   const withNothing = text.replace(/=\s*(?:none|null|nil|empty|undefined) on /, '= nothing on ');
   if (withNothing !== text) return { actual, ...hint((words) => words.absentKey(withNothing)) };
+  const deposed = leaderDeposedByPreVote(claim, state);
+  if (deposed !== undefined) return { actual, ...hint((words) => words.needsCheckQuorum(deposed.leader, deposed.candidate)) };
   if (claim.explain !== undefined || isAbsence(claim) || (throughout && hasWaited)) return { actual };
   const obstacle = obstacleTo(claim, state.frame);
   if (obstacle !== undefined) return { actual, ...hint(obstacle) };
@@ -71,11 +74,14 @@ function missingRole(role: string, action: string, frame: Frame): Phrase | undef
   return (words) => (frame.manual === undefined ? words.waitForLeader(`when established: ${action}`) : words.manualMode);
 }
 
-function missingMessage(type: string, action: string, mentions: readonly Mention[], { frame, now, cluster }: RunState): Diagnosis {
+function missingMessage(type: string, action: string, mentions: readonly Mention[], state: RunState): Diagnosis {
+  const { frame, now, cluster } = state;
   const messages = frame.flights
     .filter(({ status }) => status !== 'lost')
     .map(({ message }) => `${messageNameOf(message.type)} ${message.from} -> ${message.to}`);
   const actual = inBothLanguages((words) => words.at(writeTime(now), words.inFlight(shortened([...new Set(messages)]))));
+  const lost = lastMessage(type, mentions, state);
+  if (lost?.lostBy === 'down') return { actual, ...hint(lossAtReceiver(type, lost, state)) };
   const isAnyBehind = frame.nodes.some(({ health, applied }) => health === 'up' && applied < (leaderOf(frame)?.commit ?? 0));
   if (messageTypeOf(type) === 'MsgApp' && latestWrite(frame) && isAnyBehind) return { actual, ...hint((words) => words.agreeFirst) };
   if (type === 'copy' || frame.manual !== undefined) return { actual };
@@ -93,6 +99,27 @@ function missingMessage(type: string, action: string, mentions: readonly Mention
       ]),
     ),
   };
+}
+
+/** Returns the latest message of a type as it was last seen. If the step names a link, only that link counts. */
+function lastMessage(type: string, [from, to]: readonly Mention[], { frames }: RunState): Flight | undefined {
+  const isMeant = ({ message }: Flight): boolean =>
+    message.type === messageTypeOf(type) && (to === undefined || (message.from === from?.id && message.to === to.id));
+  let last: Flight | undefined;
+  // No frame before the one that sent a message can hold a later message.
+  for (let step = frames.length - 1; step >= (last?.sentIn ?? 0); step -= 1) {
+    const flight = frames[step]?.flights.findLast(isMeant);
+    if (flight !== undefined && flight.id > (last?.id ?? 0)) last = flight;
+  }
+  return last;
+}
+
+/** `flight` was lost because its receiver had no process. */
+function lossAtReceiver(type: string, { id, message: { from, to } }: Flight, { frames }: RunState): Phrase {
+  const isLostIn = ({ flights }: Frame): boolean => flights.some((flight) => flight.id === id && flight.status === 'lost');
+  const receiver = nodeOf(frames.find(isLostIn)?.nodes, to);
+  const hasCrashed = receiver?.health === 'down' && receiver.incarnation > 0 && !receiver.hasExited;
+  return (words) => words.lostAtReceiver(type, from, to, hasCrashed);
 }
 
 /** Returns true for the messages that a leader and its followers exchange without a cause. */

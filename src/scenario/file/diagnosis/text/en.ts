@@ -34,6 +34,8 @@ export const DIAGNOSIS_EN = {
   droppedWrite: (id: NodeId): string =>
     `Node ${id} dropped the write, for example because it knew no leader. To wait for a leader, write “when established: wait” before the write.`,
   staysLeader: 'A leader without a majority remains a leader until it hears of a later term, unless the cluster has “checkQuorum: on”.',
+  needsCheckQuorum: (leader: NodeId, candidate: NodeId): string =>
+    `PreVote alone did not protect node ${leader}: its followers granted node ${candidate} their pre-votes. A node that still hears its leader denies a pre-vote only if the cluster also has “checkQuorum: on”.`,
   currentLeader: 'Here “leader” means the current leader. To refer to an earlier one, write “let old = leader” while that node leads.',
   absentKey: (line: string): string => `For a key without a value, write “${line}”.`,
   notMember: (id: NodeId): string => `Node ${id} is not a member. To add it, write “conf-change at leader add ${id}”.`,
@@ -45,6 +47,8 @@ export const DIAGNOSIS_EN = {
   inFlight: (messages: readonly string[]): string =>
     messages.length === 0 ? 'the network is empty' : `the messages in flight are ${messages.join(', ')}`,
   waitForMessage: (line: string): string => `To wait for such a message, write “${line}”.`,
+  lostAtReceiver: (type: string, from: NodeId, to: NodeId, hasCrashed: boolean): string =>
+    `The last ${type} from node ${from} to node ${to} was lost, because node ${to} ${hasCrashed ? 'had crashed' : 'was not running'}. A lost message does not come back when its receiver restarts.`,
   noneComing: (type: string): string =>
     `The cluster has no reason to send one, so put this step after the write or the fault that causes the ${type}.`,
   laterMessages: (line: string): string => `To affect all later messages instead of one, write “${line}”.`,

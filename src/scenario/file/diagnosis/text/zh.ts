@@ -39,6 +39,8 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
   manualMode: '在手动模式下，消息要等“deliver-all”才送达，计时器要等“timeout 1”这样的步骤才触发。“manual off”可退出该模式。',
   droppedWrite: (id) => `节点 ${id} 丢弃了这次写入，可能是因为它不知道谁是领导者。要等待领导者，请在写入之前写“when established: wait”。`,
   staysLeader: '除非集群设置了“checkQuorum: on”，失去多数派的领导者在得知更高的任期之前仍是领导者。',
+  needsCheckQuorum: (leader, candidate) =>
+    `仅靠 PreVote 没能保护节点 ${leader}：它的跟随者把预投票投给了节点 ${candidate}。只有集群同时设置了“checkQuorum: on”，仍能收到领导者消息的节点才会拒绝预投票。`,
   currentLeader: '这里的“leader”指当前的领导者。要指之前的领导者，请在它还在任时写“let old = leader”。',
   absentKey: (line) => `要表示键没有值，请写“${line}”。`,
   notMember: (id) => `节点 ${id} 不是成员。要添加它，请写“conf-change at leader add ${id}”。`,
@@ -49,6 +51,8 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
   machines: (count) => `节点编号为 1 到 ${count}。如需更多节点，请调大“voters”，或先写“add-machine”。`,
   inFlight: (messages) => (messages.length === 0 ? '网络中没有消息' : `传输中的消息有 ${messages.join('、')}`),
   waitForMessage: (line) => `要等待这样的消息，请写“${line}”。`,
+  lostAtReceiver: (type, from, to, hasCrashed) =>
+    `节点 ${from} 发往节点 ${to} 的最后一条 ${type} 已丢失，因为节点 ${to} 当时${hasCrashed ? '已宕机' : '没有运行'}。即使接收方重启，丢失的消息也不会恢复。`,
   noneComing: (type) => `集群此时没有理由发送这样的消息，请把这一步放在引起 ${type} 的写入或故障之后。`,
   laterMessages: (line) => `要影响之后的所有消息而不只是一条，请写“${line}”。`,
   agreeFirst: '领导者可能还在等待较早的响应。请在写入之前（如有“manual on”，也在它之前）写“when agreed: wait”。',
