@@ -6,8 +6,10 @@ import { commandScenesOf, sceneRows, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { DEMONSTRATIONS, withScenes } from '../../src/view/step/scenes/demonstrations.testkit.ts';
 import { MOST_LETTERS } from '../../src/view/step/scenes/reasons/scope.ts';
+import { failedSinceLeader } from './cause-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { improvisedRun, runOf } from './random-runs.testkit.ts';
+import { subtleRun } from './subtle-runs.testkit.ts';
 import { problemsOfText } from './verify.testkit.ts';
 
 const seeds = (count) => Array.from({ length: sampleSize(10 * count, count / 2) }, (_, seed) => seed);
@@ -23,6 +25,8 @@ function problemsOfRow(run, { first, last, step, result: { headline, reason, fur
   const problems = problemsOfText(evidence, text);
   if (isSafe && (lettersOf(reason ?? '') > MOST_LETTERS || reason?.split('. ').length > 2)) problems.push(`Too long: ${reason}`);
   if (/(?:is|are) committed, and .* (?:is|are) committed/.test(headline)) problems.push(`Repeats its verb: ${headline}`);
+  const failures = isSafe && /^No leader after (\d+)/.exec(headline)?.[1];
+  if (failures && +failures !== failedSinceLeader(evidence).length) problems.push(`Miscounts: ${headline}`);
   if (first === last && stepAt(run, step).sentences(EN).headline.text !== headline) problems.push(`The step does not say: ${headline}`);
   return problems.map((problem) => `step ${step}: ${problem}`);
 }
@@ -30,6 +34,7 @@ function problemsOfRow(run, { first, last, step, result: { headline, reason, fur
 test.each([
   ['with every fault', runOf, 210],
   ['that are improvised', improvisedRun, 96],
+  ['with faults of links and disks', subtleRun, 88],
 ])(
   'in runs %s, every scene is true, and is the same whether its run was watched or opened whole',
   (_, makeRun, count) => {

@@ -4,6 +4,7 @@ import { compareOutcomes } from '#view/compare';
 import { describeOutcome } from '#view/step';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
+import { CAUSE_CHECKS } from './cause-checks.testkit.ts';
 import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { FAULT_CHECKS } from './fault-checks.testkit.ts';
@@ -21,6 +22,7 @@ export const CHECKS = [
   ...VIOLATION_CHECKS,
   ...SCENE_CHECKS,
   ...FAULT_CHECKS,
+  ...CAUSE_CHECKS,
 ].map(([keys, pattern, passes]) => ({
   keys: keys.split(' '),
   pattern: new RegExp(`^${pattern}$`, 'i'),

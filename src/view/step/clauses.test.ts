@@ -60,7 +60,9 @@ test('a follower behind a compaction is told by what its disk holds, and a snaps
   for (let i = 0; i < 5; i++) world.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: String(i) } });
   until(world, ({ nodes }) => nodes[leader - 1]?.applied === 6);
   world.act({ type: 'snapshot', node: leader });
-  expect(tell(world.head, world.frames).so).toBe('The snapshot covers all entries up to 6; the log is compacted up to entry 4.');
+  expect(narrate(world.head, world.frames.at(-2), EN, world.setup).so).toMatch(
+    /^The snapshot covers all entries up to 6\. The log keeps the last 2 /,
+  );
   world.act({ type: 'snapshot', node: leader });
   expect(tell(world.head, world.frames).so).toBe('Nothing happens: no entry has been applied since the last snapshot.');
   until(world, ({ nodes }) => nodes[leader - 1]?.durable.snapshot.index === 6);

@@ -52,7 +52,7 @@ function outdatedCandidate(frame: Frame, setup: ClusterSetup, candidate: NodeVie
   return { type: 'log-cannot-win', candidate, ahead: ahead.map(({ id }) => id), nodes: [candidate.id], entries };
 }
 
-function acceptsLog(voter: NodeView, candidate: NodeView): boolean {
+export function acceptsLog(voter: NodeView, candidate: NodeView): boolean {
   const theirs = lastIdOf(candidate.log);
   const own = lastIdOf(voter.log);
   return RULES.isUpToDate(theirs.term, theirs.index, own.term, own.index);

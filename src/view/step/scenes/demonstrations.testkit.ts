@@ -34,6 +34,22 @@ export const LINKS = {
     '#v1/dY_LDoIwEEX_5a5nM6Apdm38BReERVMbJSDUPoyE9N9NNSgu3M49c8_MjAESuo8-GAeChywJGnJGaHXnj6oNh9HtW99BBhdNIijIut5WNCNM1uR1p_wFhGE8GUhOVDJXu01D9VZ8KWdu0fjw4QrCaF-id25jzjozQeIBwl31Mc8FUiKxNIryn7dIxLxgvPb6oFxY3feba3W1qj0P6weYuchFTXoC?step=191',
   'unanswered-write-among-others':
     '#v1/rdNNCsIwEAXgu7z1LEzTNpq1eAUXpYtQA5aKrfkRS8ndpRbEFnWh2c6bfMxAZsAZEtXJW6cNCBaSESrIAa6uGrtXtdu1ZlvbBtIZrwNBQRZFLmiA6zs9PjfKHkE4twcNyQJxnmcrUVLBPjXx8C1NF6nRF6-te-YJoe0eM05558es0T0kbiBc1cmPdYEwSmv-P7VGCMTyN4v9Km6m4SJIbBWPYvGoJB7F41FpPCqLR-UTxWeWdcq417ti4u3_m_ctT2uZp6Eswx0?step=380',
+  'high-latency':
+    '#v1/nc1BCsIwEAXQu_z1LCapisxaPIHgInRRS4qhbSLJVCihdxcEtyJe4L2KCEFeIggFYgg9pOKZ1OcCaQga-rFcu6DnlE-hjBDNiycMIRe9hNmnRQvEmT2TtUx2x-1G6CDONUeq0PXhIZhCHEEYcprfjyaIJdyS3j_k1KmP_QoxB2bmrSVnvgPN34D9DWi3Fw?step=408',
+  'slow-followers':
+    '#v1/hY-7asNAEEX_5dYTkFYOMVOH9IFACqFCrMd40WPlnVkTIfbfg8AJLgK55Tmc4m6YwUh5BkHBNcGDN9yiSVJwQ_AX8cN7jilPYEtZCBb8oJ99sLeYXoMOP_wcktpHmCRmU3BbP1fkXEXuUHWF0IPbtjnSBlsXAeM8Zr08jb3J7FcQ5ngSsCNMwaeo4EO1r3TU1v9VzZ-Ve-iSXLOo_RY1IS772btf8u4GWcH4AuHWj3nnLyil68o3?step=373',
+  'failed-fsync':
+    '#v1/RY7NCsIwEAbf5Tuv0LSKsmfxCQQPIYdQtxham5qfYil5dykIvc7MYVaMYIQ8ghDBitCCV8w-SYjghpBc28eHdenmw9XFHpxCFkLnQkx39xafUwRrdaqoriuqj5UpBAvWurnQirRMAkZn3XDohhxfIIz-KWBVDGlVqz0K8skS014Q_LQN_f2UN9fLAsYXhNkOeeNnlGJM-QE?step=179',
+  'slow-leader':
+    '#v1/TY5LCsJAEETvUusWkqgovRZPILgIWYTYwSGfidM9Yghzd4kIWst6PKoWjGCEOIKg4JzQgBc8vUlQ8JZgrun0Wjs7-3By2oEtRCG0Lqhd3CA-moLLfJ9RUWRU7LIqEWpwWW6PtMDmScBo-6j3TV-bjM0Mwuhv8hkcXBO8gnfZmlRRmRf5zwvyiKL2b_hp_fjlU1xZJzMYLxCedR_X_oCUqiq9AQ?step=258',
+  'one-link-cut-paper':
+    '#v1/Jc1BCsIwEAXQu_z1LNKoC2ctnkBwUbKIJbWhplMmE0FK7y7ou8DbsIChbQGhgjvCAN7wFktawQeC5WGu95jtKnrJdQabtkQYs1a75ZKkWQX33cmR94780QVCfD1Fs00FjDWuSbETIrjv_Zk22GdNYAzNQBhVyq82AXvCQ2z6L3sI-xc?step=497',
+  'dropped-vote-requests':
+    '#v1/hY2xboMwFEX_5c5vMA4B5DnKF0TqgBgs8tpaFEz87CoR8r9HTge2Zr3n6J4NCwxCWkAQmIowwmyIbpzkw7p49uHkZIKJITHh0wWJFzezT1Fg-uqoSGtFulakG0W6U0MmWJi-bzraEB8rlwDfEksEYfFXfnX8-gr98TUVNvEDBncQfu1PKnuLnAfqdd3sX2Ow8r0_Fd7u9Br8CsLMIvaLYXR7KEb1n1G_NY5vjSYPQ34C?step=359',
+  'every-disk-slowed':
+    '#v1/nc1BCsIwEAXQu_z1CEmqILMWTyC4CFmUmGJom0gyEUrp3UW3LgQP8HgrEhilJRAqWBM8eMUzSygV3BEk-rFe-yjnXE6xjmApLRCGWKpc4hxykwq2-qDIGEVmr9xG6MHWdkdaIcsjgDFMrd53Uy8h-QWElG_hE87Rl_y-jVJKbY6sNvqXM3-67tu57QU?step=376',
+  'partition-with-learner':
+    '#v1/RY6xCsIwFEX_5c5vaNJ2ebP4BYJDyBBq1FBtysuLICX_Lu3ieDmHw92wgCF1AaGADWECb_hkjVLAPeEVgyzHMARN01yuIek5yymVGaxSI-GepOglvWOuWsDOjB1Z25EdOt8IAezc2NEG_a4RjElCeYKw5FsEm-bJmT9dg2jSlPdTD8l13ZPO0nBovffN-_YD?step=59',
   'manual-tour':
     '#v1/XY7LCsIwEEX_ZdbpIq2i5FdKFyEdtJiXeRRLyb87QSXS3XDv4czdwYIAJbXpUKNKi7PAIILgnIECsRcGEsQ4nq9sh7R5JNxIm6UmjmCRQsYysZG3PuAzY0wEWDdTMBDpyfXrfa7dAze6X3StUueaX6BUU99MM-plxUCMwRjljbITr8zwxwTnO6k1HFaoIOO9bTi0aTHoctvYH62fz1_xVN4?step=95',
 };
@@ -102,8 +118,22 @@ export const drop =
       .filter(({ status, message }) => status === 'flying' && message.type === type && receivers.includes(message.to))
       .map(({ id }) => ({ type: 'drop', message: id }));
 
+export const slowDisk =
+  (micros, ...nodes) =>
+  () =>
+    nodes.map((node) => ({ type: 'flush-latency', node, micros }));
+/** Gives a command for the link from node 3 to each of these nodes. */
+export const onLinksTo =
+  (command, ...receivers) =>
+  () =>
+    receivers.map((to) => ({ ...command, from: 3, to, both: false }));
+
 const crashLeader = (frame) => ({ type: 'crash', node: leader(frame) });
 const isolateLeader = (frame) => isolateCommand(frame, leader(frame));
+export const slowNetwork =
+  (latency) =>
+  ({ nodes }) =>
+    nodes.flatMap(({ id: from }) => nodes.slice(from).map(({ id: to }) => ({ type: 'link', from, to, both: true, latency })));
 const ALL = [1, 2, 3, 4, 5];
 const PAPER = { algorithm: 'paper' };
 /** Shorter than any election timeout, but long enough for a request to be answered. */
@@ -135,6 +165,16 @@ const SCRIPTS = {
     [crash(4, 5), write(7)],
     restart(4),
   ],
+  'one-way-cut': [{}, write(7), onLinksTo({ type: 'cut' }, 1)],
+  'one-way-cut-with-pre-vote': [{ preVote: true }, onLinksTo({ type: 'cut' }, 1)],
+  'heartbeats-dropped': [{}, onLinksTo({ type: 'filter', drop: ['MsgHeartbeat'], hold: [] }, 1)],
+  'heartbeats-lost': [{}, onLinksTo({ type: 'link', loss: 900 }, 1)],
+  'heartbeats-held': [{}, onLinksTo({ type: 'link', hold: true }, 1, 2, 4, 5)],
+  'heartbeats-late': [{}, onLinksTo({ type: 'link', latency: 400_000 }, 1)],
+  'idle-slow-disk-and-cut': [{}, slowDisk(400_000, 3), onLinksTo({ type: 'cut' }, 1)],
+  'two-faults-at-once': [{}, [onLinksTo({ type: 'link', loss: 900 }, 2), onLinksTo({ type: 'cut' }, 1)]],
+  'full-disk': [{ segmentBytes: 256 }, () => ({ type: 'disk-capacity', node: 3, bytes: 0 }), write(7), write(8)],
+  'slow-disks-and-high-latency': [{ voters: 3 }, [slowDisk(400_000, 1, 2, 3), slowNetwork(160_000), crashLeader]],
   'partition-paper': [PAPER, isolateLeader, write(7, 3), read(1), heal],
 };
 

@@ -12,6 +12,7 @@ import { hasSucceeded, keepsCommits, type RequestStatus, statusOf } from '../out
 import { commitTestAt } from '../outcome/settled.ts';
 import type { NarratedRun } from '../run.ts';
 import type { Subject } from '../topic.ts';
+import { type Vacancy, vacancyOf } from './causes/vacancy.ts';
 
 /** Requests that have fared alike. Only writes share a group. `doomed`: they are open, but can never be committed. */
 export interface RequestGroup {
@@ -30,6 +31,8 @@ export interface Findings {
   readonly winner: Leadership | undefined;
   /** The last leader that has stepped down in this scene, and does not lead again. */
   readonly deposed: Leadership | undefined;
+  /** Set if the run has not settled, and one election after another has failed. */
+  readonly vacancy: Vacancy | undefined;
   /**
    * The last write that the winner's predecessor committed, or after a power failure the last write of all. It is undefined if the scene
    * has requests to report.
@@ -69,6 +72,7 @@ function find(run: NarratedRun, outcome: Outcome): Findings {
     groups,
     winner,
     deposed: summary.leaders.findLast(hasSteppedDown),
+    vacancy: outcome.state === undefined ? vacancyOf(run, summary) : undefined,
     survivor,
   };
 }
@@ -144,10 +148,11 @@ export interface SceneSubject extends Pick<Subject, 'nodes' | 'entries'> {
 export function sceneSubject(run: NarratedRun, outcome: Outcome): SceneSubject | undefined {
   const frame = run.frame(outcome.to);
   if (outcome.scene === undefined || frame.violations.length > 0) return undefined;
-  const { summary, state, groups, winner, deposed, survivor } = findingsOf(run, outcome);
+  const { summary, state, groups, winner, deposed, vacancy, survivor } = findingsOf(run, outcome);
   const request = groups[0]?.latest ?? survivor;
   const entry = request?.entry;
-  const named = (winner ?? deposed ?? request?.committed ?? request?.appended ?? request)?.node;
+  const leadership = vacancy === undefined ? (winner ?? deposed) : undefined;
+  const named = (leadership ?? request?.committed ?? request?.appended ?? request)?.node;
   const candidates: readonly (readonly NodeId[])[] = [
     named === undefined ? [] : [named],
     summary.returns.map(({ node }) => node),

@@ -3,7 +3,7 @@ import type { Catalogue } from '../../text/catalogue.ts';
 import { sentenceOf, withReferences } from '../../text/references.ts';
 import { sentences } from '../context.ts';
 import { describeOutcome, type OutcomeText } from '../outcome/describe.ts';
-import { headlineOf, newLeaderClause } from '../outcome/headline.ts';
+import { headlineOf, MANY, newLeaderClause } from '../outcome/headline.ts';
 import type { Outcome } from '../outcome/outcome.ts';
 import { outcomeStart } from '../outcome/outcome-at.ts';
 import { requestName } from '../outcome/request-text.ts';
@@ -11,9 +11,9 @@ import { mainCatchUp, returnClauses } from '../outcome/return-text.ts';
 import { stateParts } from '../outcome/state-text.ts';
 import type { NarratedRun } from '../run.ts';
 import { findingsOf, isInherited } from './findings.ts';
-import { candidateOfCommand } from './reasons/leaders.ts';
 import { type HeadlineSubject, sceneReason } from './reasons/scene-reason.ts';
 import type { SceneScope } from './reasons/scope.ts';
+import { candidateOfCommand } from './reasons/takeover.ts';
 import { requestClauses } from './request-clauses.ts';
 
 /** The clauses that follow the headline. The summary has any others. */
@@ -31,6 +31,7 @@ interface Clause {
 }
 
 const NO_SUBJECT: HeadlineSubject = { type: 'none' };
+const ABOUT_LEADERS: ReadonlySet<HeadlineSubject['type']> = new Set(['takeover', 'step-down', 'many-leaders', 'no-leader'] as const);
 
 /** Like `describeOutcome`, but the outcome of a scene tells only what is new in it. */
 export function describeToldOutcome(run: NarratedRun, outcome: Outcome, catalogue: Catalogue): OutcomeText {
@@ -82,10 +83,13 @@ export function sceneText(run: NarratedRun, outcome: Outcome, text: Catalogue): 
 
 /** Returns undefined if the headline of the settled state says what matters. */
 function eventHeadline(scope: SceneScope, clauses: readonly Clause[]): Clause | undefined {
-  const { run, summary, state, text } = scope;
+  const { run, summary, state, vacancy, text } = scope;
   const [mainClause] = clauses.toSorted((a, b) => rankOf(run, a.subject) - rankOf(run, b.subject));
+  if (vacancy !== undefined && clauses.length === 1)
+    return { words: text.summary.headline.noLeaderAfter(vacancy.failedTerms.length), subject: { type: 'no-leader' } };
   if (mainClause !== undefined) return { ...mainClause, words: text.summary.headline.sentence(clauses.map(({ words }) => words)) };
-  const { text: words, newcomers = [], rivals } = headlineOf(run, { ...summary, requests: [] }, state, text);
+  // Requests and failed elections have clauses of their own.
+  const { text: words, newcomers = [], rivals } = headlineOf(run, { ...summary, requests: [], failedTerms: [] }, state, text);
   if (words === undefined) return undefined;
   const newcomer = newcomers.at(-1);
   if (newcomer !== undefined) return { words, subject: { type: 'newcomer', node: newcomer } };
@@ -94,7 +98,7 @@ function eventHeadline(scope: SceneScope, clauses: readonly Clause[]): Clause | 
 
 /** The reason explains the clause with the lower rank, or the first one if their ranks are equal. */
 function rankOf(run: NarratedRun, subject: HeadlineSubject): number {
-  if (subject.type === 'takeover' || subject.type === 'step-down') return 2;
+  if (ABOUT_LEADERS.has(subject.type)) return 2;
   if (subject.type !== 'request') return 4;
   const { status, latest } = subject.group;
   if (status !== 'done' && status !== 'unconfirmed') return 0;
@@ -111,7 +115,7 @@ function stateHeadline({ state, summary, frame, text }: SceneScope): string {
 
 /** Returns the clauses of the headline, and the words of those for which it has no room. */
 function clausesOf(scope: SceneScope): readonly [main: readonly Clause[], further: readonly string[]] {
-  const { summary, winner, survivor, text } = scope;
+  const { summary, winner, vacancy, survivor, text } = scope;
   const words = text.scenes.clause;
   const { acknowledged = 0, discarded = [] } = summary.steady ?? {};
   const news = [
@@ -121,7 +125,9 @@ function clausesOf(scope: SceneScope): readonly [main: readonly Clause[], furthe
     discarded.length > 0 ? { words: words.steadyDiscarded(discarded.length), subject: NO_SUBJECT } : undefined,
   ].filter((clause) => clause !== undefined);
   const [first, second] = news;
-  if (second !== undefined) return [news.slice(0, 2), news.slice(2).map((clause) => clause.words)];
+  // Beside another clause, the headline has no room to count the failed elections.
+  const failures = vacancy === undefined ? [] : [words.failedElections(vacancy.failedTerms.length)];
+  if (second !== undefined) return [news.slice(0, 2), [...news.slice(2).map((clause) => clause.words), ...failures]];
   // It goes without saying that the new leader has caught up.
   const others = { ...summary, returns: summary.returns.filter(({ node }) => node !== winner?.node) };
   const returned = returnClauses(others, text);
@@ -137,8 +143,10 @@ function clausesOf(scope: SceneScope): readonly [main: readonly Clause[], furthe
 }
 
 function leaderClause(scope: SceneScope): Clause | undefined {
-  const { winner, deposed, from, text } = scope;
+  const { summary, winner, deposed, vacancy, from, text } = scope;
+  if (vacancy !== undefined) return { words: text.scenes.clause.noLeader, subject: { type: 'no-leader' } };
   const words = newLeaderClause(scope, from);
-  if (words !== undefined) return { words, subject: winner === undefined ? NO_SUBJECT : { type: 'takeover', leadership: winner } };
+  const isCounted = winner === undefined || summary.leaders.filter(({ frame }) => frame > from).length >= MANY;
+  if (words !== undefined) return { words, subject: isCounted ? { type: 'many-leaders' } : { type: 'takeover', leadership: winner } };
   return deposed && { words: text.scenes.clause.steppedDown(deposed.node), subject: { type: 'step-down', leadership: deposed } };
 }

@@ -40,7 +40,7 @@ export function absentVoters({ run, frame, text }: SceneScope, leader: NodeView,
 }
 
 /** True if the cuts alone, whichever nodes are running, leave the node without a majority. */
-export function isCutOffFromMajority({ run, frame }: SceneScope, node: NodeView): boolean {
+export function isCutOffFromMajority({ run, frame }: Pick<SceneScope, 'run' | 'frame'>, node: NodeView): boolean {
   const channels = new Channels(frame, run.setup());
   const cutOff = frame.nodes.filter((other) => isCutOff(channels, node, other));
   return hasMajority(node.conf, (id) => cutOff.some((other) => other.id === id));

@@ -9,6 +9,7 @@ import { requestName } from '../../outcome/request-text.ts';
 import { absentVoters } from './absent-voters.ts';
 import { replacedLeader } from './leaders.ts';
 import { lostForwarding } from './lost-messages.ts';
+import { lateVotes } from './no-leader.ts';
 import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
 import { howCommitted } from './writes.ts';
 
@@ -21,7 +22,7 @@ export function unservedReadReason(scope: SceneScope, fate: RequestFate): Candid
   const lost = crashOfItsNode(scope, fate) ?? lostForwarding(scope, fate);
   if (lost !== undefined) return lost;
   const leader = leaderWithoutConfirmation(scope, fate);
-  if (leader === undefined) return interruption(scope);
+  if (leader === undefined) return lateVotes(scope) ?? interruption(scope);
   const rule = isSound(scope) ? scope.text.story.rule.readWaits : undefined;
   return twoSentences(scope, rule, [absentVoters(scope, leader), replacedLeader(scope, leader)]);
 }

@@ -7,21 +7,26 @@
 import { assertNever, type NodeId } from '#raft';
 import type { CatchUp, Leadership } from '../../../summary/facts.ts';
 import type { RequestGroup } from '../findings.ts';
-import { leaderReason, steadyWritesReason, stepDownReason, takeoverReason } from './leaders.ts';
+import { leaderReason, steadyWritesReason, stepDownReason } from './leaders.ts';
+import { noLeaderReason } from './no-leader.ts';
 import { servedReadReason, unservedReadReason } from './reads.ts';
 import type { Candidate, SceneScope } from './scope.ts';
 import { catchUpReason, stateReason } from './states.ts';
+import { manyLeadersReason, takeoverReason } from './takeover.ts';
 import { committedReason, discardedReason, doomedReason, refusedReason, waitingReason } from './writes.ts';
 
 export type HeadlineSubject =
   | { readonly type: 'request'; readonly group: RequestGroup }
   | { readonly type: 'takeover' | 'step-down'; readonly leadership: Leadership }
+  | { readonly type: 'many-leaders' }
+  /** One election after another has failed. */
+  | { readonly type: 'no-leader' }
   /** The leader has stayed. `rivals` are the nodes that the headline names as unsuccessful candidates. */
   | { readonly type: 'leader'; readonly rivals: readonly NodeId[] }
   | { readonly type: 'steady-writes' }
   | { readonly type: 'catch-up'; readonly catchUp: CatchUp }
   | { readonly type: 'newcomer'; readonly node: NodeId }
-  /** The headline is that of the settled state, or says that there is no leader. */
+  /** The headline is that of the settled state, or says only that there is no leader. */
   | { readonly type: 'state' }
   /** The headline only counts something. */
   | { readonly type: 'none' };
@@ -34,6 +39,10 @@ export function sceneReason(scope: SceneScope, subject: HeadlineSubject): Candid
       return takeoverReason(scope, subject.leadership);
     case 'step-down':
       return stepDownReason(scope, subject.leadership);
+    case 'many-leaders':
+      return manyLeadersReason(scope);
+    case 'no-leader':
+      return noLeaderReason(scope);
     case 'leader':
       return leaderReason(scope, subject.rivals);
     case 'steady-writes':

@@ -3,15 +3,17 @@ import type { NodeId } from '#raft';
 import { decides, entryAt, halvesOf, leaderOf, type NodeView, nodeIn, nodeOf, storedOn } from '#sim';
 import { isRunning } from '../../../network/channels.ts';
 import { configurationOf } from '../../../network/reach.ts';
-import type { RequestFate } from '../../../summary/facts.ts';
+import type { Leadership, RequestFate } from '../../../summary/facts.ts';
 import { wasDropped } from '../../../summary/losses.ts';
 import { faultsAt } from '../../../summary/summary.ts';
 import { isNoOp, writeIn } from '../../entry-names.ts';
 import { requestName } from '../../outcome/request-text.ts';
 import { isInherited } from '../findings.ts';
 import { absencesOf, absentVoters } from './absent-voters.ts';
+import { fallBefore, fallText, isHiddenFault, namesFault, stopAfterRequest } from './falls.ts';
 import { staleLeader } from './leaders.ts';
 import { droppedCopies, droppedReplies, forwardOf, lostCopiesOf, lostForwarding, resentCopies } from './lost-messages.ts';
+import { lateVotes } from './no-leader.ts';
 import { type Candidate, interruption, isSound, type SceneScope, twoSentences } from './scope.ts';
 
 /** Explains the last write of which the user dropped a copy, or else the last write. */
@@ -21,19 +23,34 @@ export function committedReason(scope: SceneScope, requests: readonly RequestFat
   const first = isSound(scope) ? howCommitted(scope, fate) : undefined;
   // Without a first sentence, only the sentence about the client would say which request it means.
   if (first === undefined || fate.entry === undefined) return unansweredClient(scope, fate);
-  return twoSentences(scope, first, [
+  const seconds = [
     unansweredClient(scope, fate),
     resentCopies(scope, fate.entry, copies),
     droppedCopies(scope, copies),
     droppedReplies(scope, fate),
     votersNotNeeded(scope, fate),
     forwarding(scope, fate),
-  ]);
+  ];
+  return withFall(scope, fate, first, seconds) ?? twoSentences(scope, first, seconds);
+}
+
+/** Beside a takeover, a reason about the write alone would make that write seem to have deposed the leader. */
+function withFall(scope: SceneScope, fate: RequestFate, howItCommitted: string, seconds: readonly Candidate[]): Candidate {
+  const inherits = isInherited(scope.run, fate);
+  const fall = fallBefore(scope, inherits ? committingLeadership(scope, fate) : scope.winner);
+  if (scope.winner === undefined || fall === undefined || !namesFault(fall)) return undefined;
+  if (!inherits) return twoSentences(scope, fallText(scope, fall), [unansweredClient(scope, fate), howItCommitted]);
+  // A fault that the commands show displaces no other sentence.
+  const comesFirst = isHiddenFault(fall) || seconds.every((second) => second === undefined);
+  return comesFirst ? twoSentences(scope, fallText(scope, fall), [howItCommitted]) : undefined;
 }
 
 export function waitingReason(scope: SceneScope, fate: RequestFate): Candidate {
   if (fate.kind.type === 'transfer') return interruption(scope);
-  const first = lostForwarding(scope, fate) ?? tooFewCopies(scope, fate) ?? holders(scope, fate);
+  const lost = lostForwarding(scope, fate);
+  const first = lost ?? tooFewCopies(scope, fate) ?? holders(scope, fate);
+  const cause = (fate.holders.length === 0 ? stopAfterRequest(scope, fate) : undefined) ?? lateVotes(scope);
+  if (cause !== undefined) return lost === undefined ? twoSentences(scope, cause, [first]) : twoSentences(scope, lost, [cause]);
   return twoSentences(scope, first, [
     interruption(scope),
     missingAcknowledgements(scope, fate),
@@ -47,17 +64,19 @@ export function waitingReason(scope: SceneScope, fate: RequestFate): Candidate {
 
 export function doomedReason(scope: SceneScope, fate: RequestFate): Candidate {
   const { text } = scope;
-  const first = staleAppender(scope, fate) ?? droppedCopies(scope, lostCopiesOf(scope, fate));
+  const first = staleAppender(scope, fate) ?? droppedCopies(scope, lostCopiesOf(scope, fate)) ?? stopAfterRequest(scope, fate);
   return twoSentences(scope, first, [text.scenes.reason.superseded(requestName(fate, text))]);
 }
 
 export function discardedReason(scope: SceneScope, fate: RequestFate): Candidate {
   const { text } = scope;
-  return twoSentences(scope, lossOfLastCopy(scope, fate), [isSound(scope) ? text.scenes.reason.safe(requestName(fate, text)) : undefined]);
+  const first = lossOfLastCopy(scope, fate) ?? stopAfterRequest(scope, fate);
+  return twoSentences(scope, first, [isSound(scope) ? text.scenes.reason.safe(requestName(fate, text)) : undefined]);
 }
 
-export function refusedReason({ text }: SceneScope, { refused }: RequestFate): Candidate {
-  return refused && text.scenes.reason.refused(text.summary.fate.because[refused.reason](refused.node));
+export function refusedReason(scope: SceneScope, { refused }: RequestFate): Candidate {
+  const { scenes, summary } = scope.text;
+  return refused && twoSentences(scope, scenes.reason.refused(summary.fate.because[refused.reason](refused.node)), [lateVotes(scope)]);
 }
 
 // The sentences about a committed request.
@@ -69,6 +88,10 @@ export function howCommitted(scope: SceneScope, fate: RequestFate): Candidate {
   const name = requestName(fate, text);
   if (isInherited(run, fate)) return text.scenes.reason.inherited(committed.node, name);
   return text.scenes.reason.committed(committed.node, name, followsFault(scope, fate) ? majorityOf(scope, fate) : []);
+}
+
+function committingLeadership({ summary }: SceneScope, { committed }: RequestFate): Leadership | undefined {
+  return summary.leaders.findLast(({ node, frame }) => node === committed?.node && frame <= committed.frame);
 }
 
 /** Without a fault, it does not matter which nodes happened to answer first. */

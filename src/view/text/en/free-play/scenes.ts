@@ -1,6 +1,8 @@
 /** English: the scenes that the user's commands make, and their list. */
 import type { Index, NodeId, Term } from '#raft';
-import type { Half } from '#sim';
+import type { Half, VirtualTime } from '#sim';
+import type { SilenceCause } from '../../../step/scenes/causes/silence.ts';
+import type { Slowness } from '../../../step/scenes/causes/vacancy.ts';
 import type { Absence } from '../../../step/scenes/reasons/absent-voters.ts';
 import { ref } from '../names.ts';
 import { lastOf, some } from '../reasons.ts';
@@ -36,6 +38,24 @@ function notNeeded(absences: readonly Absence[]): string {
   return `The leader did not need ${some(ids)}, which ${verb(ids, 'was', 'were')} ${cause ?? 'unavailable'}.`;
 }
 
+const SILENCES: Readonly<Record<SilenceCause, (leader: NodeId) => string>> = {
+  cut: (leader) => `its link from ${ref.node(leader)} was cut`,
+  dropped: (leader) => `the heartbeats from ${ref.node(leader)} were dropped`,
+  lost: (leader) => `the heartbeats from ${ref.node(leader)} were lost`,
+  held: (leader) => `the heartbeats from ${ref.node(leader)} were held`,
+  late: (leader) => `the heartbeats from ${ref.node(leader)} were late`,
+  'slow-disk': (leader) => `${ref.node(leader)}’s slow disk stalled its heartbeats`,
+};
+const SLOWNESS: Readonly<Record<Slowness, string>> = { latency: 'high latency', disks: 'slow disks' };
+
+/** Begins a sentence about a leader's fall. `isLatest`: it was the last of several. */
+const fallSubject = (node: NodeId, isLatest: boolean): string => (isLatest ? `Most recently, ${ref.node(node)}` : ref.Node(node));
+
+function lateVotes(slowness: Slowness | undefined, least: VirtualTime, timeout: VirtualTime): string {
+  const subject = slowness === undefined ? 'A majority’s votes' : `With ${SLOWNESS[slowness]}, a majority’s votes`;
+  return `${subject} take at least ${Math.floor(least / 1_000)} ms, but an election timeout is at most ${Math.ceil(timeout / 1_000)} ms.`;
+}
+
 export const SCENES_EN = {
   command: {
     list: (labels: readonly string[], more: number): string =>
@@ -66,6 +86,8 @@ export const SCENES_EN = {
     refused: (writes: string): string => `${writes} were refused`,
     doomed: (writes: string): string => `${writes} cannot be committed`,
     steppedDown: (node: NodeId): string => `${ref.Node(node)} has stepped down`,
+    noLeader: 'No node leads',
+    failedElections: (count: number): string => `${count} elections have failed`,
     steadyAcknowledged: (count: number): string => `${wereCounted(count, 'steady write')} acknowledged`,
     steadyDiscarded: (count: number): string => `${wereCounted(count, 'uncommitted write')} discarded`,
   },
@@ -107,6 +129,15 @@ export const SCENES_EN = {
     pausedLeader: (node: NodeId, term: Term): string =>
       `${ref.Node(node)} is paused, and still considers itself the leader of term ${term}.`,
     handedOver: (node: NodeId, to: NodeId): string => `${ref.Node(node)} told ${ref.node(to)} to start an election at once.`,
+    timedOut: (follower: NodeId, leader: NodeId, cause: SilenceCause, isLatest: boolean): string =>
+      `${fallSubject(follower, isLatest)} timed out: ${SILENCES[cause](leader)}.`,
+    heardNothing: (follower: NodeId, leader: NodeId, isLatest: boolean): string =>
+      `${fallSubject(follower, isLatest)} heard nothing from ${ref.node(leader)} for an election timeout.`,
+    stopped: (leader: NodeId, isDiskFull: boolean, isLatest: boolean): string =>
+      `${fallSubject(leader, isLatest)} stopped when ${isDiskFull ? 'its disk was full' : 'an fsync failed'}.`,
+    droppedRequests: (node: NodeId, isPreVote: boolean, areAll: boolean): string =>
+      `${ref.Node(node)} campaigned, but ${areAll ? '' : 'too many of '}its ${isPreVote ? 'pre-vote' : 'vote'} requests were dropped.`,
+    lateVotes,
     awaitsTimeout: 'A follower starts an election only if it hears nothing from the leader for a whole election timeout.',
     powerFailure: (name: string): string => `Every node crashed, but a majority had ${name} on disk.`,
     commitUnknown: (node: NodeId, name: string): string =>

@@ -1,5 +1,7 @@
 /** Chinese: the scenes that the user's commands make, and their list. */
 import type { NodeId } from '#raft';
+import type { SilenceCause } from '../../../step/scenes/causes/silence.ts';
+import type { Slowness } from '../../../step/scenes/causes/vacancy.ts';
 import type { Absence } from '../../../step/scenes/reasons/absent-voters.ts';
 import type { Words } from '../../catalogue.ts';
 import type { SCENES_EN } from '../../en/free-play/scenes.ts';
@@ -24,6 +26,18 @@ function notNeeded(absences: readonly Absence[]): string {
   const cause = first && second === undefined ? WAS_ABSENT[first.cause] : undefined;
   return tight(`${some(ids)} 当时${cause ?? '不可用'}，但领导者不需要${ids.length === 1 ? '它' : '它们'}。`);
 }
+
+const SILENCES: Readonly<Record<SilenceCause, (leader: NodeId) => string>> = {
+  cut: (leader) => `从${ref.node(leader)} 到它的链路被切断了`,
+  dropped: (leader) => `${ref.node(leader)} 发来的心跳被丢弃了`,
+  lost: (leader) => `${ref.node(leader)} 发来的心跳丢失了`,
+  held: (leader) => `${ref.node(leader)} 发来的心跳被拦截了`,
+  late: (leader) => `${ref.node(leader)} 发来的心跳没有及时到达`,
+  'slow-disk': (leader) => `${ref.node(leader)} 的磁盘太慢，耽误了心跳`,
+};
+const SLOWNESS: Readonly<Record<Slowness, string>> = { latency: '由于延迟很高，', disks: '由于磁盘很慢，' };
+
+const fallSubject = (node: NodeId, isLatest: boolean): string => `${isLatest ? '最近一次，' : ''}${ref.node(node)}`;
 
 export const SCENES_ZH: Words<typeof SCENES_EN> = {
   command: {
@@ -52,6 +66,8 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
     refused: (writes) => tight(`${writes} 被拒绝`),
     doomed: (writes) => tight(`${writes} 无法提交`),
     steppedDown: (node) => `${ref.node(node)} 已退位`,
+    noLeader: '没有领导者',
+    failedElections: (count) => `已有 ${count} 次选举失败`,
     steadyAcknowledged: (count) => `${count} 次持续写入已确认`,
     steadyDiscarded: (count) => `${count} 次未提交的写入已被丢弃`,
   },
@@ -85,6 +101,14 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
     cutOffLeader: (node, term) => `${ref.node(node)} 与多数派的连接已切断，但仍以任期 ${term} 的领导者身份行事。`,
     pausedLeader: (node, term) => `${ref.node(node)} 已暂停，仍认为自己是任期 ${term} 的领导者。`,
     handedOver: (node, to) => `${ref.node(node)} 让${ref.node(to)} 立即发起选举。`,
+    timedOut: (follower, leader, cause, isLatest) => `${fallSubject(follower, isLatest)} 选举超时：${SILENCES[cause](leader)}。`,
+    heardNothing: (follower, leader, isLatest) =>
+      `${fallSubject(follower, isLatest)} 在整个选举超时内都没有收到${ref.node(leader)} 的消息。`,
+    stopped: (leader, isDiskFull, isLatest) => `${fallSubject(leader, isLatest)} 因${isDiskFull ? '磁盘已满' : ' fsync 失败'}而停止。`,
+    droppedRequests: (node, isPreVote, areAll) =>
+      `${ref.node(node)} 发起了选举，但它的${isPreVote ? '预投票' : '投票'}请求${areAll ? '被丢弃了' : '被丢弃得太多'}。`,
+    lateVotes: (slowness, least, timeout) =>
+      `${slowness === undefined ? '' : SLOWNESS[slowness]}获得多数派的选票至少需要 ${Math.floor(least / 1_000)} ms，而选举超时最长只有 ${Math.ceil(timeout / 1_000)} ms。`,
     awaitsTimeout: '只有在整个选举超时内都收不到领导者的消息，跟随者才会发起选举。',
     powerFailure: (name) => tight(`所有节点都曾宕机，但多数派的磁盘上有 ${name}。`),
     commitUnknown: (node, name) => tight(`${ref.node(node)} 还不知道 ${name} 已提交，因为它尚未提交自己任期的条目。`),

@@ -1,0 +1,162 @@
+/** The reasons of scenes whose subject is a new leader, or several. */
+import type { NodeId } from '#raft';
+import { type CommandType, type Frame, type NodeView, nodeOf } from '#sim';
+import type { Candidacy, Leadership } from '../../../summary/facts.ts';
+import { candidaciesBetween } from '../../../summary/summary.ts';
+import {
+  couldReachMajority,
+  droppedVoteMessage,
+  failedElectionText,
+  hadOutdatedLog,
+  lostCandidacyText,
+} from '../../elections/failed-election.ts';
+import { requestName } from '../../outcome/request-text.ts';
+import { droppedRequestsOf } from '../causes/dropped-requests.ts';
+import { hasEveryNodeCrashedSince, predecessorOf } from '../findings.ts';
+import { fallBefore, fallIn, fallText, isHiddenFault, namesFault } from './falls.ts';
+import { replacedLeader, stepDown } from './leaders.ts';
+import { type Candidate, isSound, type SceneScope, twoSentences } from './scope.ts';
+
+/** The candidates that tell an election and its result. */
+interface Election {
+  readonly staleLeader: Candidate;
+  /** Why the stale leader stays. */
+  readonly ignored: Candidate;
+  readonly usersFailure: Candidate;
+  readonly powerFailure: Candidate;
+  readonly stepDown: Candidate;
+  readonly droppedRequests: Candidate;
+  readonly earlierFailure: Candidate;
+  /** Like `earlierFailure`, unless the winner was the only candidate then. */
+  readonly othersFailure: Candidate;
+  readonly unknownCommit: Candidate;
+  readonly survival: Candidate;
+  readonly vote: string;
+}
+
+/** The predecessor's fall comes first, unless it would displace a better sentence. */
+export function takeoverReason(scope: SceneScope, winner: Leadership): Candidate {
+  const predecessor = predecessorOf(scope.run, scope.to, winner);
+  if (!isSound(scope)) return replacedLeader(scope, stillLeading(scope, predecessor));
+  const election = electionOf(scope, predecessor, winner);
+  const [first, ...seconds] = withoutFall(election);
+  const fall = fallBefore(scope, winner);
+  // The timeout alone says little, so it displaces only the vote and the step-down that followed from it.
+  const routine = [election.vote, predecessor?.end?.cause === 'later-term' ? election.stepDown : undefined];
+  const kept = fall === undefined || namesFault(fall) ? [] : [first, seconds[0]].filter((each) => each && !routine.includes(each));
+  // If a command shows the fault, it matters more why the predecessor has not stepped down.
+  const isShown = election.ignored !== undefined && fall !== undefined && !isHiddenFault(fall);
+  if (fall === undefined || election.powerFailure !== undefined || isShown || kept.length === 2) return twoSentences(scope, first, seconds);
+  return twoSentences(scope, fallText(scope, fall), [...kept, ...afterFall(election, predecessor?.node === winner.node)]);
+}
+
+/** Explains the latest change among many leaders. The last of them may have fallen too. */
+export function manyLeadersReason(scope: SceneScope): Candidate {
+  const { run, to, winner, summary } = scope;
+  if (winner === undefined) return fallText(scope, fallIn(scope, summary.leaders.at(-1)), true);
+  const fall = fallText(scope, fallBefore(scope, winner), true);
+  if (fall === undefined) return takeoverReason(scope, winner);
+  return twoSentences(scope, fall, [replacedLeader(scope, stillLeading(scope, predecessorOf(run, to, winner)))]);
+}
+
+/** Returns the first sentence of a reason that tells no fall, followed by the choices for its second. */
+function withoutFall(election: Election): readonly string[] {
+  const { staleLeader, usersFailure, powerFailure, stepDown, droppedRequests, earlierFailure, survival, vote } = election;
+  const first = staleLeader ?? usersFailure ?? powerFailure ?? stepDown ?? droppedRequests ?? earlierFailure ?? survival ?? vote;
+  const seconds = [election.ignored, droppedRequests, election.unknownCommit, survival, first === survival ? undefined : vote];
+  return [first, ...seconds.filter((second) => second !== undefined).filter((second) => second !== first)];
+}
+
+/** Returns the choices for the sentence that follows a fall. The step-down goes without saying, unless that node has won again. */
+function afterFall(election: Election, hasWonAgain: boolean): readonly Candidate[] {
+  const { staleLeader, stepDown, usersFailure, droppedRequests, othersFailure, unknownCommit, survival, vote } = election;
+  return [staleLeader, hasWonAgain ? stepDown : undefined, usersFailure, droppedRequests, othersFailure, unknownCommit, survival, vote];
+}
+
+function electionOf(scope: SceneScope, predecessor: Leadership | undefined, winner: Leadership): Election {
+  const { run, to, text } = scope;
+  const stale = stillLeading(scope, predecessor);
+  const earlier = earlierElection(scope, predecessor, winner);
+  const earlierFailure = failedElectionText(run, earlier, to, text);
+  return {
+    staleLeader: replacedLeader(scope, stale),
+    ignored: whyItStays(scope, stale),
+    usersFailure: failureOfUsersElection(scope, winner),
+    powerFailure: powerFailure(scope),
+    stepDown: stepDownBeforeWin(scope, predecessor, winner),
+    droppedRequests: droppedRequests(scope, winner),
+    earlierFailure,
+    othersFailure: earlier.some(({ node }) => node !== winner.node) ? earlierFailure : undefined,
+    unknownCommit: unknownCommit(scope, winner),
+    survival: survival(scope),
+    vote: text.scenes.reason.elected(winner.node, winner.term),
+  };
+}
+
+function stillLeading({ frame }: SceneScope, predecessor: Leadership | undefined): NodeView | undefined {
+  return predecessor !== undefined && predecessor.end === undefined ? nodeOf(frame.nodes, predecessor.node) : undefined;
+}
+
+const STARTS_ELECTION: ReadonlySet<CommandType> = new Set(['campaign', 'timeout'] as const);
+
+/** Returns the node at which this step's command starts an election; undefined for any other step. */
+export function candidateOfCommand({ event }: Frame): NodeId | undefined {
+  return event.type === 'command' && STARTS_ELECTION.has(event.command.type) ? event.node : undefined;
+}
+
+/** Explains an election that the user has started, and that its candidate has lost. */
+function failureOfUsersElection(scope: SceneScope, winner: Leadership): Candidate {
+  const { run, summary, from, to, text } = scope;
+  const candidacies = candidaciesBetween(run, from, to);
+  const startedByUser = summary.commands.flatMap((step) => {
+    const candidate = candidateOfCommand(run.frame(step));
+    return candidacies.find(({ node, frame }) => node === candidate && frame >= step) ?? [];
+  });
+  const lost = startedByUser.findLast((candidacy) => !candidacy.isWon && candidacy.term <= winner.term);
+  if (lost === undefined) return undefined;
+  const wasThwarted = lost.term === winner.term && droppedRequestsOf(run, from, winner)?.candidate === lost.node;
+  if (wasThwarted) return droppedRequests(scope, winner);
+  const ofTerm = candidacies.filter(({ term }) => term === lost.term);
+  const isOwnFailure = ofTerm.some(({ isWon }) => isWon) || hadOutdatedLog(run, lost);
+  return isOwnFailure ? lostCandidacyText(run, lost, text) : failedElectionText(run, ofTerm, to, text);
+}
+
+/** Returns the candidacies of the last election that nobody won, unless its candidates were merely out of reach of a majority. */
+function earlierElection({ run, from, to }: SceneScope, predecessor: Leadership | undefined, winner: Leadership): readonly Candidacy[] {
+  const failed = candidaciesBetween(run, from, to).filter(({ term }) => term > (predecessor?.term ?? 0) && term < winner.term);
+  const telling = failed.findLast(
+    (candidacy) => couldReachMajority(run, candidacy) || droppedVoteMessage(run, candidacy.term, candidacy.frame, to) !== undefined,
+  );
+  return failed.filter(({ term }) => term === telling?.term);
+}
+
+function droppedRequests({ run, from, text }: SceneScope, winner: Leadership): Candidate {
+  const dropped = droppedRequestsOf(run, from, winner);
+  return dropped && text.scenes.reason.droppedRequests(dropped.candidate, dropped.isPreVote, dropped.areAll);
+}
+
+function stepDownBeforeWin(scope: SceneScope, predecessor: Leadership | undefined, winner: Leadership): Candidate {
+  const ended = predecessor?.end?.frame ?? 0;
+  return predecessor !== undefined && ended > scope.from && ended < winner.frame ? stepDown(scope, predecessor) : undefined;
+}
+
+function powerFailure({ run, to, survivor, text }: SceneScope): Candidate {
+  if (survivor?.committed === undefined || !hasEveryNodeCrashedSince(run, survivor.committed.frame, to)) return undefined;
+  return text.scenes.reason.powerFailure(requestName(survivor, text));
+}
+
+function survival({ survivor, text }: SceneScope): Candidate {
+  return survivor && text.scenes.reason.survives(requestName(survivor, text));
+}
+
+/** A crash erases the commit index. The paper's leader appends no entry by itself, so only the next write restores that index. */
+function unknownCommit({ frame, state, survivor, text }: SceneScope, winner: Leadership): Candidate {
+  const leader = nodeOf(frame.nodes, winner.node);
+  if (state === undefined || survivor?.entry === undefined || leader === undefined) return undefined;
+  return leader.commit < survivor.entry.index ? text.scenes.reason.commitUnknown(leader.id, requestName(survivor, text)) : undefined;
+}
+
+/** Says why a replaced leader stays although its heartbeats arrive. */
+function whyItStays({ state, text }: SceneScope, leader: NodeView | undefined): Candidate {
+  return state?.type === 'stale-leader' && state.leader.id === leader?.id && state.isIgnored ? text.outcome.ignored : undefined;
+}
