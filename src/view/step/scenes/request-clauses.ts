@@ -43,7 +43,10 @@ function verbOf({ status, latest: { kind } }: RequestGroup): Verb | undefined {
 
 function sharedClause({ text }: SceneScope, verb: Verb, requests: readonly RequestFate[]): string {
   const { clause, writes, requests: mixedRequests } = text.scenes;
-  const names = requests.toSorted((a, b) => a.frame - b.frame).map((fate) => requestName(fate, text));
-  const subject = requests.every(({ kind }) => kind.type === 'write') ? writes(names) : mixedRequests(names);
+  const isWrite = ({ kind }: RequestFate): boolean => kind.type === 'write';
+  // Writes come first, because "the removal of node 3 and x=7" would seem to remove both.
+  const ordered = requests.toSorted((a, b) => Number(isWrite(b)) - Number(isWrite(a)) || a.frame - b.frame);
+  const names = ordered.map((fate) => requestName(fate, text));
+  const subject = requests.every(isWrite) ? writes(names) : mixedRequests(names);
   return names.length === 1 && verb !== 'doomed' ? text.summary.clause[verb](subject) : clause[verb](subject);
 }

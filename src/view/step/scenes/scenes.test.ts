@@ -73,5 +73,5 @@ test('the routine step before the first command announces that command, and mark
 test('a write and a membership change that are committed in one scene share their verb', () => {
   const changes = [{ type: 'ConfChangeRemoveNode', nodeId: 1 }];
   const removal = () => ({ type: 'conf-change', node: 3, changes, transition: 'ConfChangeTransitionAuto', v1: false });
-  expect(resultsOf(demonstrate({}, [write(7), removal]))[0].headline).toBe('x=7 and the removal of node 1 are committed.');
+  expect(resultsOf(demonstrate({}, [removal, write(7)]))[0].headline).toBe('x=7 and the removal of node 1 are committed.');
 });
