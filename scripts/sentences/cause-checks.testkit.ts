@@ -184,5 +184,5 @@ export const CAUSE_CHECKS = [
     wereVotesLate,
   ],
   ['scenes.clause.noLeader', 'no node leads', (run) => run.leader === undefined],
-  ['scenes.clause.failedElections', `${NUMBER} elections have failed`, (run, count) => failedSinceLeader(run).length === +count],
+  ['scenes.clause.failedElections', `so far, ${NUMBER} elections have failed`, (run, count) => failedSinceLeader(run).length === +count],
 ];

@@ -24,7 +24,7 @@ import { isVoter } from '../../../network/reach.ts';
 import type { AtNode, Leadership } from '../../../summary/facts.ts';
 import type { NarratedRun } from '../../run.ts';
 
-/** `dropped`: by the user or a filter. `lost`: by chance. */
+/** `dropped`: by the user or a filter. `lost`: by random message loss. */
 export type SilenceCause = 'cut' | 'dropped' | 'lost' | 'held' | 'late' | 'slow-disk';
 
 export interface Silence {

@@ -87,7 +87,7 @@ export const SCENES_EN = {
     doomed: (writes: string): string => `${writes} cannot be committed`,
     steppedDown: (node: NodeId): string => `${ref.Node(node)} has stepped down`,
     noLeader: 'No node leads',
-    failedElections: (count: number): string => `${count} elections have failed`,
+    failedElections: (count: number): string => `So far, ${count} elections have failed`,
     steadyAcknowledged: (count: number): string => `${wereCounted(count, 'steady write')} acknowledged`,
     steadyDiscarded: (count: number): string => `${wereCounted(count, 'uncommitted write')} discarded`,
   },

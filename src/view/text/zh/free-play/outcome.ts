@@ -54,7 +54,7 @@ export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
   majorityCut: '没有领导者：没有节点能连通多数派。',
   divided: (sides, halves) => {
     const groups = sides.length > 3 ? `${sides.length} 组` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' 与 ');
-    const cause = sides.length > 1 ? `网络分区把运行中的投票者分成了 ${groups}` : '链路故障使运行中的投票者无法互通';
+    const cause = sides.length > 1 ? `网络分区把运行中的投票成员分成了 ${groups}` : '链路故障使运行中的投票成员无法互通';
     return `${cause}；${majority(halves)}。`;
   },
   noElection: '任何选举都无法成功。',

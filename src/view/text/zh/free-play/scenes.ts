@@ -106,7 +106,7 @@ export const SCENES_ZH: Words<typeof SCENES_EN> = {
       `${fallSubject(follower, isLatest)} 在整个选举超时内都没有收到${ref.node(leader)} 的消息。`,
     stopped: (leader, isDiskFull, isLatest) => `${fallSubject(leader, isLatest)} 因${isDiskFull ? '磁盘已满' : ' fsync 失败'}而停止。`,
     droppedRequests: (node, isPreVote, areAll) =>
-      `${ref.node(node)} 发起了选举，但它的${isPreVote ? '预投票' : '投票'}请求${areAll ? '被丢弃了' : '被丢弃得太多'}。`,
+      `${ref.node(node)} 发起了选举，但它${areAll ? '的' : '有太多'}${isPreVote ? '预投票' : '投票'}请求被丢弃了。`,
     lateVotes: (slowness, least, timeout) =>
       `${slowness === undefined ? '' : SLOWNESS[slowness]}获得多数派的选票至少需要 ${Math.floor(least / 1_000)} ms，而选举超时最长只有 ${Math.ceil(timeout / 1_000)} ms。`,
     awaitsTimeout: '只有在整个选举超时内都收不到领导者的消息，跟随者才会发起选举。',
