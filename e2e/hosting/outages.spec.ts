@@ -17,7 +17,8 @@ async function duringOutage(page: Page, files: RegExp, meanwhile: () => Promise<
 test('a reload in an outage keeps the run and its branches, whichever download fails, and also in a challenge', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#minority-partition?step=40');
-  for (const key of ['3', 'k', 'Home', '1', 'k']) {
+  // After a step by hand, a command starts no playback.
+  for (const key of ['ArrowRight', '3', 'k', 'Home', '1', 'k']) {
     await page.keyboard.press(key);
     await cluster.settled();
   }
@@ -38,7 +39,7 @@ test('a reload in an outage keeps the run and its branches, whichever download f
   }
 
   // One branch is the unchanged scenario, so it needs that scenario's file.
-  for (const files of [/assets\/(?!first-|index-|rolldown-)/, /packed-links-/, /minority-partition-/]) {
+  for (const files of [/assets\/(?!first-|index-|rolldown-)/, /packed-links-/, /(minority-partition|library)-/]) {
     await test.step(`${files}`, async () => {
       await duringOutage(page, files, () => reloadInOutage().then(reloadInOutage));
       await expectOwnRun();
@@ -61,10 +62,11 @@ test('a reload in an outage keeps the run and its branches, whichever download f
 test('a changed scenario is saved while its file cannot be downloaded, and gets its scenes afterwards', async ({ page }) => {
   const scenario = presetScenario('leader-crash', undefined);
   const cluster = new ClusterPage(page);
-  await duringOutage(page, /leader-crash-/, async () => {
+  // The library holds every scenario too.
+  await duringOutage(page, /(leader-crash|library)-/, async () => {
     await cluster.open(await encodeLink({ scenario, step: 150 }, () => undefined));
     const address = page.url();
-    for (const key of '5k') await page.keyboard.press(key);
+    for (const key of ['ArrowRight', '5', 'k']) await page.keyboard.press(key);
     await expect(page).not.toHaveURL(new RegExp(new URL(address).hash.split('?')[0]));
     await page.reload();
     await expect(cluster.node(5)).toHaveAccessibleName(/crashed/);

@@ -155,6 +155,8 @@ export class Wanderer {
   /** Crashes or restarts two nodes. One would prove less, because a reload also recognizes the address before the last. */
   async #crash(): Promise<void> {
     let linkAfterUndo = '';
+    // A command starts playback, and the Space that pauses it would press a focused Share button instead.
+    await this.#page.evaluate(() => (document.activeElement as HTMLElement).blur());
     for (const node of this.#pick(['12', '23', '31'])) {
       const { hash } = new URL(this.#page.url());
       linkAfterUndo = withoutPosition(hash);

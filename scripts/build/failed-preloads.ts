@@ -13,13 +13,17 @@ import type { Plugin } from 'vite';
 /**
  * It sees the page's own preloads, those of public/first-visit.js and those that Vite adds for later screens. A preload that was answered
  * with another page reports no error, but the script that imports it does.
+ *
+ * It is written on one line, because a host that removes the indentation of HTML would otherwise change its hash.
  */
 const SCRIPT = `
 if (navigator.vendor.startsWith('Apple')) addEventListener('error', ({ target }) => {
   const links = target.type === 'module' ? document.querySelectorAll('link') : [target];
   for (const { rel, href } of links) if (rel?.endsWith('preload')) new Image().src = href;
 }, true);
-`;
+`
+  .trim()
+  .replaceAll(/\s+/g, ' ');
 
 /** The source expression with which a Content-Security-Policy admits this script, and no other inline script. */
 export const FAILED_PRELOADS_HASH = `'sha256-${createHash('sha256').update(SCRIPT).digest('base64')}'`;
