@@ -65,9 +65,12 @@ test('a changed scenario is saved while its file cannot be downloaded, and gets 
   // The library holds every scenario too.
   await duringOutage(page, /(leader-crash|library)-/, async () => {
     await cluster.open(await encodeLink({ scenario, step: 150 }, () => undefined));
-    const address = page.url();
-    for (const key of ['ArrowRight', '5', 'k']) await page.keyboard.press(key);
-    await expect(page).not.toHaveURL(new RegExp(new URL(address).hash.split('?')[0]));
+    for (const key of ['ArrowRight', '5', 'k']) {
+      await page.keyboard.press(key);
+      await cluster.settled();
+    }
+    await expect(cluster.node(5)).toHaveAccessibleName(/crashed/);
+    await expect(page).toHaveURL(new RegExp(`step=${await cluster.frame()}$`));
     await page.reload();
     await expect(cluster.node(5)).toHaveAccessibleName(/crashed/);
     await cluster.settled();

@@ -27,7 +27,7 @@ interface OpenSpan {
   readonly ofWrapper: Range;
 }
 
-/** What a line says about its process. */
+/** A line belongs to the start of its process, states another fact, or does neither. */
 export type LineRole = 'start' | 'fact' | 'other';
 
 /** Returns whether an exit at this time, which may name a process, can be the end of the member's own. */
