@@ -20,7 +20,7 @@ import {
 import { expectNoViolation } from './support/axe.ts';
 import { expectCommands } from './support/challenge.ts';
 import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, learn, presenter, teach } from './support/controls.ts';
+import { dialogs, header, learn, presenter, scenarioNamed, teach } from './support/controls.ts';
 import { letFall } from './support/handing.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -38,7 +38,7 @@ test('a lesson is written by mouse, and answered from its link in a new profile 
   const [first, second] = ELECTION_LESSON.questions;
 
   const phone = await openOnPhone(browser, link);
-  await expect(button(phone, `Scenario: ${ELECTION_LESSON.title}`)).toBeVisible();
+  await expect(scenarioNamed(phone, ELECTION_LESSON.title)).toBeVisible();
   await expect(lessonArea(phone)).toContainText('Compare the election timers.');
   await answerQuestion(phone, first.text, first.correct);
   await expect(lessonArea(phone)).toContainText('Correct. Node 3 receives a majority of the votes');

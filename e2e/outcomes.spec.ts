@@ -108,6 +108,7 @@ test('on a phone, Why? opens the whole outcome', async ({ page }) => {
 test('playback states the outcome, and its button performs the remedy', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
+  await cluster.stayPaused();
   for (const key of '1z2z4z') {
     await page.keyboard.press(key);
     await cluster.settled();

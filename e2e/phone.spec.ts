@@ -9,9 +9,9 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   const panel = page.getByRole('tabpanel');
-  /** Plays until it is so, and pauses. The commands start playback themselves. */
-  const playUntil = async (holds: () => Promise<void>, isPlaying = false) => {
-    if (!isPlaying) await cluster.button('Play').tap();
+  /** Plays until it is so, and pauses. After that pause, a command leaves the run paused. */
+  const playUntil = async (holds: () => Promise<void>) => {
+    await cluster.button('Play').tap();
     await holds();
     await cluster.button('Pause').tap();
     await cluster.settled();
@@ -35,10 +35,10 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button('Partition').tap();
   await page.getByRole('dialog', { name: 'Partition' }).getByRole('button', { name: 'Isolate the leader' }).tap();
   const next = page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader, `) });
-  await playUntil(() => expect(next).toBeVisible(), true);
+  await playUntil(() => expect(next).toBeVisible());
   await more.tap();
   await page.getByRole('dialog').getByRole('button', { name: 'Heal' }).tap();
-  await playUntil(shows(cluster.node(leader), /follower/), true);
+  await playUntil(shows(cluster.node(leader), /follower/));
 
   await cluster.tapNode(leader);
   await cluster.button(/^Details: /).tap();

@@ -66,6 +66,7 @@ test('→ stops at a scene that lies between two key events', async ({ page }) =
 test('in free play, → shows one idle round and then goes to the key event that lies ahead', async ({ page }) => {
   const cluster = await open(page, '#lease-read?step=54');
   const leader = await cluster.leaderId();
+  await cluster.stayPaused();
   for (const id of [1, 2, 3].filter((each) => each !== leader)) {
     await page.keyboard.press(`${id}`);
     await page.keyboard.press('k');

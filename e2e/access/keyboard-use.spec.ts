@@ -83,9 +83,6 @@ test('a click, a link and an author’s scene open a panel without moving the fo
   await expectFocusOutside();
   await cluster.choose('details', EN.layout.tabs.legend);
   await expectFocusOutside();
-  await transport(page).narration.getByRole('button', { name: EN.layout.ask.title }).click();
-  await expect(panel.getByRole('heading').first()).toBeVisible();
-  await expectFocusOutside();
 
   await cluster.open('#calm-election?step=58', 'learn');
   await letFall(page, 'pointing.raft', POINTS_AT_PANEL);

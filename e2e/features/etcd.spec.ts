@@ -242,7 +242,6 @@ test('a new node says that it must become a member, and then starts', async ({ p
   await page.goto('./?view=cluster&tab=cluster#etcd-put?step=400');
   await cluster.settled();
   await cluster.button('Add a node').click();
-  await transport(page).play.click();
   const hint = page.getByText('Node 4 cannot start until the cluster has a member with its address.');
   await hint.getByRole('button').click();
   await expect(page.getByRole('row', { name: /^Node 4, follower/ })).toBeVisible({ timeout: 60_000 });

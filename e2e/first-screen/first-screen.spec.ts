@@ -69,7 +69,7 @@ for (const viewport of [LAPTOP, PHONE]) {
   });
 }
 
-test('playback states the rule at work, and Pause shows the step’s own reason', async ({ page }) => {
+test('playback states the rule at work, Pause keeps it, and a step shows its own reason', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');
   await cluster.button('Crash the leader').first().click();
@@ -77,6 +77,11 @@ test('playback states the rule at work, and Pause shows the step’s own reason'
   const reason = narration(page).locator('h2 + p > span');
   await expect(reason).toHaveText(/election timers run down/);
   await transport(page).pause.click();
+  await cluster.settled();
+  await expect(reason).toHaveText(/election timers run down/);
+  await page.getByRole('slider').first().fill('60');
+  await page.keyboard.press('Escape');
+  await cluster.button('Step: next event').click();
   await expect(reason).toHaveText(/safe on disk/);
 });
 

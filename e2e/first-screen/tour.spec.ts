@@ -129,7 +129,7 @@ const STEPS: readonly ((reader: Reader, page: Page) => Promise<void>)[] = [
     await reader.press('Write');
     await reader.clickEntryFor(1);
     await reader.press('Drop all');
-    await reader.press('Crash');
+    await reader.press('Crash leader');
     await reader.elects(1);
     await expect(reader.headline).toContainText('x=7 is committed');
     await reader.key('Control+z');

@@ -120,9 +120,10 @@ test('a command on the second side goes to both runs, and Undo takes it from bot
   await nodeOn(page, 1, 5).locator('> g[data-role]').first().click();
   await page.keyboard.press('k');
   await expect(down).toHaveCount(2);
-  await cluster.settled();
   await page.keyboard.press('Control+z');
   await expect(down).toHaveCount(0);
+  // The command has started playback, and Undo has paused it.
+  await cluster.settled();
   await expect(side(page, 1)).toBeVisible();
 });
 

@@ -20,6 +20,7 @@ async function openRule(page, rule = RULE) {
 }
 
 async function press(cluster, page, keys) {
+  await cluster.stayPaused();
   for (const key of keys) {
     const before = await cluster.hash();
     await page.keyboard.press(key);

@@ -64,7 +64,7 @@ test('in a first visit, a full tally lasts as long as its headline, and no headl
     look();
     return headlines;
   });
-  await expect(page.getByText('Raft keeps the same log')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('Raft keeps the same log').first()).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText('Try crashing it.').first()).toBeVisible({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Write a value' }).click();
   const afterCommit = (headlines) => headlines[headlines.findIndex(({ text }) => /^x=\d+ is committed$/.test(text)) + 1 || -1]?.frames ?? 0;
@@ -78,7 +78,7 @@ test('in a first visit, a full tally lasts as long as its headline, and no headl
 test('with reduced motion, a first visit says what Raft is for before it plays', async ({ browser, baseURL }) => {
   const page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   await page.goto(baseURL);
-  await expect(page.getByText('Raft keeps the same log')).toBeVisible();
+  await expect(page.getByText('Raft keeps the same log').first()).toBeVisible();
 });
 
 test('a story’s question emphasises the message that it asks about, and does not call a leader stale', async ({ page }) => {

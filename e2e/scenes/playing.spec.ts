@@ -1,6 +1,6 @@
 /** Tests Play with the scenes of a run that has changed, its conclusion, and the subject of a headline. */
 import { ClusterPage } from '../support/cluster-page.ts';
-import { transport } from '../support/controls.ts';
+import { scenarioNamed, transport } from '../support/controls.ts';
 import { letFall } from '../support/handing.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -45,7 +45,7 @@ async function openFile(page: Page, source: string, title: string): Promise<Clus
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election', 'learn');
   await letFall(page, 'run.raft', source);
-  await expect(cluster.button(`Scenario: ${title}`)).toBeVisible();
+  await expect(scenarioNamed(page, title)).toBeVisible();
   await cluster.settled();
   return cluster;
 }

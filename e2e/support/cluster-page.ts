@@ -195,6 +195,17 @@ export class ClusterPage {
     await this.closeMenu();
   }
 
+  /** Steps one event back and forward again, so that the next commands leave the run paused at this step. */
+  async stayPaused(): Promise<void> {
+    // In a comparison, the event may be one of the second run.
+    const position = () => this.settled().then(() => this.root.evaluate(({ dataset }) => `${dataset.frame} ${dataset.second}`));
+    const start = await position();
+    await this.page.keyboard.press(',');
+    await expect.poll(position).not.toBe(start);
+    await this.page.keyboard.press('.');
+    await expect.poll(position).toBe(start);
+  }
+
   async pause(): Promise<void> {
     const pause = transport(this.page).pause;
     if (await pause.isVisible()) await this.page.keyboard.press('Space');

@@ -13,7 +13,14 @@ export function useOneHistory(draft: DraftState, { link, common }: StageSync, ou
   // A command that the draft has not taken over is the latest edit.
   const isPending = outline !== undefined && common !== SAME_RUN && common !== OTHER_RUN;
   const showOwnRun = (): void => void (outline && link.show(outline, Math.min(common, session.store.getState().cursor)));
-  const history = { undo: isPending ? showOwnRun : draft.undo, redo: draft.redo };
+  // As in the laboratory, Undo and Redo pause playback.
+  const pausing = (move: (() => void) | undefined): (() => void) | undefined =>
+    move &&
+    (() => {
+      session.pause();
+      move();
+    });
+  const history = { undo: pausing(isPending ? showOwnRun : draft.undo), redo: pausing(draft.redo) };
   useUndoKeys(history, (target) => isTextField(target) && target.closest('aside, [data-part="logs-editor"]') !== null);
   useEffect(() => {
     draftHistory.current = history;

@@ -7,7 +7,6 @@ import { useDifference } from '../../playback/narration/use-difference.ts';
 import { useText } from '../../session-context.tsx';
 import { type Part, useAsking, useHasKnownRules } from '../../state/asking.ts';
 import { useSession } from '../../state/context/use-session.ts';
-import { isKeyboardInUse } from '../../state/keyboard-use.ts';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import { describeEvent, useStep } from '../../state/step.ts';
 import { CauseChain } from './cause-chain.tsx';
@@ -29,13 +28,13 @@ export function WhyPanel() {
   );
 }
 
-/** The part that was asked for scrolls into view, and takes the focus if the keyboard asked for it. */
+/** The focus goes to the part that was asked for by key or button. */
 function useFocus(part: Part): RefObject<HTMLHeadingElement | null> {
   const ref = useRef<HTMLHeadingElement>(null);
   const times = useAsking((state) => (state.part === part ? state.times : 0));
   useEffect(() => {
     if (times === 0) return;
-    if (isKeyboardInUse()) ref.current?.focus({ preventScroll: true });
+    ref.current?.focus({ preventScroll: true });
     ref.current?.scrollIntoView({ block: 'start' });
   }, [times]);
   return ref;

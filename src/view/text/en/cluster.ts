@@ -19,7 +19,8 @@ export const NEW_CLUSTER_EN = {
   learnersMean: 'They receive the log but do not vote.',
   tooManyNodes: (limit: number): string => `A cluster can have at most ${limit} nodes, counting both voters and learners.`,
   preVote: 'PreVote',
-  preVoteMeans: 'A node increments its term only if it could win an election (thesis 9.6).',
+  preVoteMeans:
+    'A node increments its term only if it could win an election (thesis 9.6). Only with CheckQuorum does a follower deny a pre-vote because it still hears its leader.',
   checkQuorum: 'CheckQuorum',
   checkQuorumMeans: 'A leader that does not hear from a majority steps down (thesis 6.2).',
   asyncStorageWrites: 'Asynchronous storage writes',

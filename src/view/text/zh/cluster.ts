@@ -22,7 +22,7 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   learnersMean: '接收日志，但不参与投票。',
   tooManyNodes: (limit) => `一个集群最多有 ${limit} 个节点，投票成员和学习者都计算在内。`,
   preVote: 'PreVote',
-  preVoteMeans: '节点只有在可能当选时才递增任期（博士论文 9.6）。',
+  preVoteMeans: '节点只有在可能当选时才递增任期（博士论文 9.6）。只有开启 CheckQuorum 时，仍能收到领导者消息的跟随者才会因此拒绝预投票。',
   checkQuorum: 'CheckQuorum',
   checkQuorumMeans: '领导者收不到多数派的响应时退位（博士论文 6.2）。',
   asyncStorageWrites: '异步存储写入',
