@@ -100,7 +100,7 @@ test('Esc in a field of a panel leaves the focus in that panel', async ({ page }
   await page.keyboard.press('c');
   await expect(page.locator('#client-key')).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('tabpanel')).toBeFocused();
+  await expect(page.getByRole('group', { name: EN.layout.tabs.client, exact: true })).toBeFocused();
 });
 
 async function dropMessage(page: Page, cluster: ClusterPage): Promise<void> {
@@ -136,7 +136,7 @@ test('the main job needs only Tab, the arrows, Enter and Space', async ({ page }
   await tabAndPress(partitionMenu);
   await arrowTo(page.getByRole('button', { name: EN.layout.menus.draw }));
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('tabpanel', { name: EN.layout.tabs.groups })).toBeFocused();
+  await expect(page.getByRole('group', { name: EN.layout.tabs.groups })).toBeFocused();
   await tabTo(page.getByRole('tabpanel').getByRole('radiogroup').first());
   for (const key of ['ArrowRight', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   await expect(narration.getByRole('heading')).toContainText('{1, 2}');

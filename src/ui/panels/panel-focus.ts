@@ -46,13 +46,13 @@ class PanelFocus {
     }
     this.#noteOpener();
     const enter = (framesLeft: number): void => {
-      const panel = document.querySelector<HTMLElement>(pane === 'events' ? `${EVENTS_COLUMN}, ${SIDE_PANEL}` : SIDE_PANEL);
+      const panel = (pane === 'events' ? document.querySelector(EVENTS_COLUMN) : null) ?? document.querySelector(SIDE_PANEL);
       if (panel === null && framesLeft > 0) return this.#inNextFrame(() => enter(framesLeft - 1));
       // A menu or a dialog has closed by now, and has given the focus to its own button.
       this.#noteOpener();
-      const target = (pane === 'events' && document.querySelector<HTMLElement>(EVENTS_COLUMN)) || document.getElementById('side-pane');
+      const content = panel?.querySelector<HTMLElement>('[data-panel-content]');
       // Some panels focus a field or a heading themselves.
-      if (target?.contains(document.activeElement) === false) offerFocus(target);
+      if (content?.contains(document.activeElement) === false) offerFocus(content);
     };
     this.#inNextFrame(() => enter(MOST_FRAMES));
   }

@@ -1,5 +1,5 @@
 /** The panel under the logs: the inspector, Events or the legend. On a phone it is a sheet. */
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useEscape } from '../controls/escape-stack.ts';
 import { Icon } from '../controls/icon.tsx';
@@ -116,18 +116,25 @@ function Inspector(): ReactNode {
           <strong>{tool === 'outcome' && !hasSceneList ? text.summary.allLines : tabTitle(text, tool)}</strong>
         </div>
       )}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
-      <div key={contents} className={styles.body} tabIndex={0}>
+      <div key={contents} className={styles.body} {...panelContent(tabTitle(text, tool ?? 'details'), 0)}>
         <PartBoundary>{tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <ClusterPanel />}</PartBoundary>
       </div>
     </>
   );
 }
 
+/**
+ * Returns the attributes of the element that takes the focus when a panel opens. It is a group, because Orca does not speak the name of a
+ * focused tab panel. If it scrolls, it must be a Tab stop.
+ */
+function panelContent(name: string, tabIndex: 0 | -1): ComponentProps<'div'> & { readonly 'data-panel-content': '' } {
+  return { role: 'group', 'aria-label': name, tabIndex, 'data-panel-content': '' };
+}
+
 function Legend(): ReactNode {
+  const text = useText();
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
-    <div className={styles.body} tabIndex={0}>
+    <div className={styles.body} {...panelContent(tabTitle(text, 'legend'), 0)}>
       <LegendPanel />
     </div>
   );
@@ -149,7 +156,7 @@ export function Events(): ReactNode {
     </label>
   );
   return (
-    <div className={styles.events} data-flights={showsFlights}>
+    <div className={styles.events} data-flights={showsFlights} {...panelContent(tabTitle(text, 'events'), -1)}>
       {filter}
       {showsFlights ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.

@@ -1,7 +1,7 @@
 /** What whoever presents draws over the picture, and the light that follows the pointer while Ctrl is held. */
 import { type PointerEvent, useEffect, useState } from 'react';
 import { useText } from '#ui/session-context.tsx';
-import styles from './present.module.css';
+import styles from './ink.module.css';
 
 interface Point {
   readonly x: number;

@@ -38,12 +38,17 @@ export function useKeys(pressShortcut: (event: KeyboardEvent, session: Session) 
 function useStageEscape(session: Session): void {
   const state = session.store.getState;
   const deselect = (): void => {
-    dropFocus();
+    // The panel's content may go with the selection.
+    leaveControl('#side-pane');
     session.select(null);
   };
   // The view that a slide prescribes is the slide itself.
   const hasEnteredNode = (): boolean => nodeInside(session) > 0 && (state().view !== null || !isPresenting());
-  useEscape('text-field', leaveField, () => isTextField(document.activeElement));
+  useEscape(
+    'text-field',
+    () => leaveControl('[data-panel-content]'),
+    () => isTextField(document.activeElement),
+  );
   useEscape(
     'tool',
     () => dropDrawingTool(session),
@@ -54,9 +59,9 @@ function useStageEscape(session: Session): void {
   useEscape('focus', dropFocus);
 }
 
-/** In a panel, the focus goes to the panel itself, so that Tab continues from there. */
-function leaveField(): void {
-  const panel = document.activeElement?.closest<HTMLElement>('#side-pane');
+/** In a panel, the focus goes to the surrounding part that matches the selector, so that Tab continues from there. */
+function leaveControl(selector: string): void {
+  const panel = document.activeElement?.closest<HTMLElement>(selector);
   if (panel) panel.focus({ preventScroll: true });
   else dropFocus();
 }

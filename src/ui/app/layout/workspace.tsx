@@ -160,13 +160,12 @@ function Diagram(): ReactNode {
 }
 
 function EventsColumn(): ReactNode {
-  const { tabs } = useText().layout;
   return (
-    <section className={styles.events} aria-label={tabs.events} tabIndex={-1} data-part="events" data-paper="no">
+    <div className={styles.events} data-part="events" data-paper="no">
       <PartBoundary>
         <Events />
       </PartBoundary>
-    </section>
+    </div>
   );
 }
 
