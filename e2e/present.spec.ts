@@ -229,6 +229,11 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await page.keyboard.press('q');
   const students = await readQr(presenter(page).qrCode);
   expect(students).toMatch(/step=20&mark=20:The%20vote&mark=60:A%20leader&mark=90:Calm$/);
+  const usualSize = page.viewportSize();
+  await page.setViewportSize({ width: 1024, height: 600 });
+  const copyButton = await page.getByRole('button', { name: EN.share.copy }).boundingBox();
+  expect(copyButton.y + copyButton.height).toBeLessThanOrEqual((await page.getByRole('slider').last().boundingBox()).y);
+  await page.setViewportSize(usualSize);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await page.reload();
