@@ -51,6 +51,27 @@ test('on a phone, the scene’s number opens the list', async ({ page }) => {
   await expect(listOf(page).getByText(/x=9 survives/)).toBeInViewport();
 });
 
+test('on a phone, a long reason takes the line of the user’s own commands, and the picture stays', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  const { narration } = transport(page);
+  const stage = page.locator('[data-part="stage"]');
+  const place = await stage.boundingBox();
+  await page.locator('[data-act="write"]').click();
+  await expect(headlineOf(page)).toHaveText('x=7 is committed.', PLAYED);
+  await expect(narration).toContainText('Write x=7 at node 3');
+
+  await cluster.button(/^More/).click();
+  await cluster.button(/^Partition/).click();
+  await cluster.button(/leader.*minority/i).click();
+  await expect(headlineOf(page)).toHaveText(/has taken over, and x=7 survives/, PLAYED);
+  await expect(narration).not.toContainText('Cut off nodes');
+  const hiddenHeight = await narration.locator('[data-whole]').evaluate((text) => text.scrollHeight - text.clientHeight);
+  expect(hiddenHeight).toBe(0);
+  expect(await stage.boundingBox()).toEqual(place);
+});
+
 test('a built-in scenario lists its scenes, and its table covers the whole run', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=178', 'learn');

@@ -73,9 +73,6 @@ export const useIsPhone = mediaQuery('(max-width: 699px), (max-width: 899px) and
 /** An upright phone: the narration has no room beside the headline. */
 export const useIsUprightPhone = mediaQuery('(max-width: 599px)');
 
-/** An upright phone that can spare one more line for the narration (first-picture.css). */
-export const useIsTallPhone = mediaQuery('(max-width: 599px) and (min-height: 640px)');
-
 export const useIsTouchScreen = mediaQuery('(pointer: coarse)');
 
 /** The mode, the speed and Undo fit into the row of playback and commands. */

@@ -12,7 +12,7 @@ import { useSession, useSessionState } from '../../session-context.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { HasViewList } from '../../stage/views/view-switch.tsx';
-import { useIsNarrow, useIsTallPhone, useIsUprightPhone } from '../../state/layout.ts';
+import { useIsNarrow, useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
 import { hasCommandsAfter } from '../../state/own-scenes.ts';
 import { useScenes } from '../../state/scene.ts';
@@ -45,9 +45,6 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
   const isFolded = (isPhone || isSmallEmbed) && lesson === null;
   const hasNotes = note !== undefined && lesson === null && !(isFolded && hasSheet);
   const isReceived = useIsReceived();
-  // The line exists before the first command, so that the picture stays in place. Only a tall page with notes has the height for that.
-  const hasRoom = useIsTallPhone() && hasNotes && embedMode === undefined;
-  const hasCommandLine = isPhone && !hasSheet && (hasRoom || isReceived);
   const [barBox, { width: barWidth }] = useBox();
   // A lesson's free play has its own place for the notice.
   const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
@@ -57,7 +54,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       style={{ '--measured-bar': `${barWidth}px` } as CSSProperties}
       data-part="head"
       data-folded={isFolded}
-      data-command-line={hasCommandLine}
+      data-received={isReceived && isPhone && !hasSheet}
       data-yields={isEditingLogs}
       data-note={hasNotes ? note : undefined}
     >
@@ -65,7 +62,11 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
         <HasTransport value={embedMode === undefined}>
           {lesson === null ? (
             <WithRing>
-              {isFolded ? <FoldedStrip isDetailed={isDetailed} hasNotes={hasNotes} /> : <Strip isDetailed={isDetailed} />}
+              {isFolded ? (
+                <FoldedStrip isDetailed={isDetailed} hasNotes={hasNotes} prefersReason={isPhone && !isReceived} />
+              ) : (
+                <Strip isDetailed={isDetailed} />
+              )}
             </WithRing>
           ) : (
             <LessonArea lesson={lesson} />

@@ -1,5 +1,5 @@
 /** The narration of a phone or a small embed: the headline, a scene's whole note or as much of a reason as fits, and the buttons. */
-import { type ReactNode, useEffect, useId, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { lettersOf } from '#view/drawing';
 import { goToHeadline } from '../../actions/time/step.ts';
 import { Button } from '../../controls/button.tsx';
@@ -34,10 +34,12 @@ interface FoldedStripProps {
   readonly isDetailed: boolean;
   /** The caption has kept room for the notes of the run's scenes. */
   readonly hasNotes: boolean;
+  /** The user gave the commands, so their line gives way to a scene's reason that would be cut. */
+  readonly prefersReason: boolean;
 }
 
 /** Why? opens the rest of the reason over the picture. */
-export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNode {
+export function FoldedStrip({ isDetailed, hasNotes, prefersReason }: FoldedStripProps): ReactNode {
   const session = useSession();
   const { screen, layout, story } = useText();
   const narration = useNarration();
@@ -48,13 +50,14 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
   const { scene } = useScene(number);
   const { place, of, commands: given } = useScenePlace(number);
   const coming = useComingCommands(headline.text);
-  const commands = given ?? coming;
   const offersReplay = useOffersReplay();
   const isAtScene = scene?.name === headline.text && idea === undefined;
   const introduction = useIntroduction()?.sentence;
   const reason = explanationOf(narration, idea?.act === 'join' && !playing && outcome === undefined ? undefined : idea);
   const shownReason = playing || introduction === undefined ? reason : undefined;
   const explanation = shownReason ? <Sentence>{shownReason}</Sentence> : introduction;
+  const [textBox, needsLine] = useIsCut(prefersReason && outcome?.scene ? shownReason?.text : undefined);
+  const commands = needsLine ? undefined : (given ?? coming);
   // A phone has room for a scene's note, but not for its event too.
   const event = !useIsUprightPhone() && hasNotes && isAtScene ? eventOf(narration) : undefined;
   // The second invitation of a first visit takes the place of Why?.
@@ -75,7 +78,7 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
           {place > 0 && <SceneLabel place={place} of={of} />} <span>{place > 0 ? `· ${commands}` : commands}</span>
         </p>
       )}
-      <div className={styles.text} data-whole={hasNotes && isAtScene}>
+      <div ref={textBox} className={styles.text} data-whole={hasNotes && isAtScene}>
         <h2 data-long={lettersOf(headline.text) > LONG_HEADLINE} data-violation={outcome?.hasViolation} data-passing={isOnTheWay}>
           <Sentence>{headline}</Sentence>
           <SceneCountdown />
@@ -91,7 +94,7 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
         )}
       </div>
       <div className={styles.buttons}>
-        {hasNotes && scene && commands === undefined && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
+        {(needsLine || (hasNotes && scene && commands === undefined)) && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
         {idea && <InvitationButtons idea={idea.act === undefined || hasTwoInvitations ? idea : { ...idea, offersCourse: false }} />}
         {offersReplay && <ReplayButton />}
         <NextButtons remedy={offersReplay ? undefined : outcome?.remedy} isDetailed={isDetailed} />
@@ -114,6 +117,17 @@ export function FoldedStrip({ isDetailed, hasNotes }: FoldedStripProps): ReactNo
       />
     </section>
   );
+}
+
+/** Returns whether the box cut these words when they appeared. The answer lasts as long as the words, even if the box then grows. */
+function useIsCut(words: string | undefined): readonly [RefObject<HTMLDivElement | null>, boolean] {
+  const box = useRef<HTMLDivElement>(null);
+  const [cutWords, setCutWords] = useState<string>();
+  useLayoutEffect(() => {
+    const isCut = box.current !== null && box.current.scrollHeight > box.current.clientHeight + 1;
+    setCutWords(isCut ? words : undefined);
+  }, [words]);
+  return [box, words !== undefined && words === cutWords];
 }
 
 /** The reason stays open while the user steps. Playback, a panel, Esc or a touch on the picture closes it. */

@@ -18,12 +18,12 @@ function screen(host: Screen['host'], width: number, height: number, stageHeight
 }
 
 export const LAPTOP = screen('page', 1366, 768, { run: 510, lesson: 494 });
-export const PHONE = screen('page', 390, 664, { run: 412, lesson: 260 });
+export const PHONE = screen('page', 390, 664, { run: 430, lesson: 260 });
 export const PROJECTOR = screen('present', 1280, 720, { run: 540.81, lesson: 513.91 });
 export const NARROW_PROJECTOR = screen('present', 1024, 768, { run: 527.84, lesson: 527.84 });
 export const USUAL_SCREENS = [LAPTOP, PHONE, PROJECTOR, NARROW_PROJECTOR];
 
 export const SMALL_LAPTOP = screen('page', 1280, 720, { run: 462, lesson: 446 });
-export const TALL_PHONE = screen('page', 390, 844, { run: 592, lesson: 440 });
+export const TALL_PHONE = screen('page', 390, 844, { run: 610, lesson: 440 });
 export const LARGE_PROJECTOR = screen('present', 1920, 1080, { run: 820.57, lesson: 780.19 });
 export const EMBED = screen('embed', 800, 480, { run: 350, lesson: 313.63 });
