@@ -4,7 +4,7 @@ import { run, settledRun, until } from '#testkit/sim/run';
 import { configurationOf } from '../network/reach.ts';
 import { axisColumns, columnOf, logAxis } from './columns.ts';
 import type { LogCell } from './rows.ts';
-import { logRows, majorityStable, rowMembers } from './rows.ts';
+import { lastOnDisk, logRows, majorityStable, rowMembers } from './rows.ts';
 
 const put = { type: 'put', key: 'x', value: '1' } as const;
 
@@ -135,4 +135,14 @@ test('a node in focus has its own row, under the leader’s', () => {
   const { world, leader } = settledRun({ voters: 17 });
   const chosen = (leader % 17) + 1;
   expect(rowMembers(world.head, true, [chosen]).slice(0, 2)).toEqual([[leader], [chosen]]);
+});
+
+test('an entry is on disk when its write has ended, even if a new term makes Raft ignore that', () => {
+  const { world, leader } = settledRun({ flushJitter: 0 });
+  const viewOf = (frame: Frame) => frame.nodes.find(({ id }) => id === leader);
+  world.act({ type: 'flush-latency', node: leader, micros: 2_000_000 });
+  world.act({ type: 'request', node: leader, op: put });
+  const node = viewOf(until(world, (frame) => viewOf(frame).durable.last.index === 2));
+  expect(node.stable).toBe(1);
+  expect(lastOnDisk(node)).toBe(2);
 });

@@ -47,9 +47,14 @@ export function entryGlyph(entry: Entry): EntryGlyph {
   return entry.data === undefined || entry.data.length === 0 ? 'empty' : 'none';
 }
 
-/** Returns the last index on the node's disk. After a sync that lied, this is less than the node believes. */
-export function lastOnDisk({ stable, durable }: NodeView): Index {
-  return durable.unsyncedOps > 0 ? Math.min(stable, durable.last.index) : stable;
+/**
+ * Returns the last index on the node's disk. After a sync that lied, this is less than the node believes.
+ * It can also be more, because Raft ignores the end of a write that began in an earlier term.
+ */
+export function lastOnDisk({ stable, durable, log }: NodeView): Index {
+  const { index, term } = durable.last;
+  if (index > stable && entryAt(log, index)?.term === term) return index;
+  return durable.unsyncedOps > 0 ? Math.min(stable, index) : stable;
 }
 
 function stateOf(node: NodeView, index: Index): EntryState {

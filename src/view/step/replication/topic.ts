@@ -3,6 +3,7 @@
 import type { Index } from '#raft';
 import { lastIndexOf } from '#sim';
 import { waitsForDisk } from '../../frame/news.ts';
+import { lastOnDisk } from '../../log/rows.ts';
 import { committedAsLeader, type RunEvent } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
 import { writeIn } from '../entry-names.ts';
@@ -97,8 +98,11 @@ function diskNotes({ frame, setup }: MarkContext): readonly Mark[] {
 function slowDiskTags({ frame, setup }: MarkContext): readonly Mark[] {
   return frame.nodes
     .filter(({ health, faults, stable, log }) => health === 'up' && faults.flushLatency > setup.flushLatency && stable < lastIndexOf(log))
-    .map(({ id, stable }) =>
-      tag(id, 'status', ({ trouble, marks }) => [trouble.word.slow, marks.syncedTo(stable)], { tone: 'bad', revealsAnswer: true }),
+    .map((node) =>
+      tag(node.id, 'status', ({ trouble, marks }) => [trouble.word.slow, marks.syncedTo(lastOnDisk(node))], {
+        tone: 'bad',
+        revealsAnswer: true,
+      }),
     );
 }
 
