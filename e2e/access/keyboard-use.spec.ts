@@ -144,6 +144,8 @@ test('the main job needs only Tab, the arrows, Enter and Space', async ({ page }
   await expect(partitionMenu).toBeFocused();
   await tabAndPress(page.locator('[data-act="heal"]'), 'Shift+Tab');
   await expect(narration.getByRole('heading')).toContainText('heal');
+  // Heal has gone. A second Enter opens a menu, and gives no command.
+  await expect(page.locator('[data-menu="client"]')).toBeFocused();
 
   await tabAndPress(header(page).share, 'Shift+Tab');
   await expect(dialogs(page).link).toHaveValue(/#v1\//);

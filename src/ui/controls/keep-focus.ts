@@ -7,6 +7,9 @@ import { focusContent, reveal } from './offer-focus.ts';
 
 const FOCUSABLE = 'button:enabled, a[href], input:enabled, select:enabled, textarea:enabled, summary, [tabindex="0"]';
 
+/** These buttons change the run at once, so a repeated Enter must not find the focus on one. */
+const COMMAND = '[data-act]';
+
 /** Milliseconds after a key at which the focus is checked. A command or a screen may take a while to appear. */
 const CHECKS = [0, 150, 500, 1_500];
 
@@ -65,6 +68,7 @@ function focusNear(ancestors: readonly Element[]): void {
   if (document.activeElement === outcome) return reveal(outcome);
   for (const ancestor of ancestors.filter(({ isConnected }) => isConnected)) {
     for (const candidate of ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)) {
+      if (candidate.matches(COMMAND)) continue;
       candidate.focus({ preventScroll: true });
       if (document.activeElement === candidate) return reveal(candidate);
     }
