@@ -295,6 +295,12 @@ test('the controls take the footer’s place for the pointer, the focus and a ch
   await write.blur();
   await expect(presenter(page).backToSlide).toBeVisible();
   await expect(row).toHaveCSS('opacity', '1');
+
+  // A press of Back to the slide by mistake can be undone.
+  await presenter(page).backToSlide.click();
+  await expect(presenter(page).backToSlide).toBeHidden();
+  await row.getByRole('button', { name: EN.screen.transport.undo }).click();
+  await expect(presenter(page).backToSlide).toBeVisible();
 });
 
 /** Node 1 has missed three writes, and its rejection has just reached the new leader. */

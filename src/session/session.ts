@@ -463,7 +463,8 @@ export class Session extends RunQueries {
     this.store.batch(() => {
       showRegion(this.run, this.#player, this.#stepper, this.store);
       const canUndo = this.#history.canUndo() || this.#ownRun.isReachedByUndo();
-      const history = { canUndo, canRedo: this.#history.canRedo(), isChanged: this.#history.isChanged() };
+      const canUndoToChangedSlide = this.#history.canUndoToChangedSlide();
+      const history = { canUndo, canUndoToChangedSlide, canRedo: this.#history.canRedo(), isChanged: this.#history.isChanged() };
       const opened = { isAtStart: this.#opener.trackStart(), isOwnRunSetAside: this.#ownRun.isSetAside() };
       update(this.store, { ...opened, cursor, head, ...history, name, seed, acts: acts.length });
     });

@@ -145,6 +145,12 @@ export class History {
     return this.#revisions.past.length > 0;
   }
 
+  /** Returns true if the next undo brings back a changed version of the slide that is shown. */
+  canUndoToChangedSlide(): boolean {
+    const original = this.#revisions.past.at(-1)?.original;
+    return original?.step === this.#player.cursor() && isSameRun(original.scenario, this.#run.scenario());
+  }
+
   canRedo(): boolean {
     return this.#revisions.future.length > 0;
   }

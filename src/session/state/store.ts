@@ -108,6 +108,8 @@ export interface SessionState {
   /** The run rests where it opened by itself: nothing has been played, and no step was asked for. */
   readonly isAtStart: boolean;
   readonly canUndo: boolean;
+  /** The user has gone back to the slide, and the next undo brings back their changes to it. */
+  readonly canUndoToChangedSlide: boolean;
   readonly canRedo: boolean;
   /** Another screen has the stage, and the user's own run waits with its undo history. */
   readonly isOwnRunSetAside: boolean;
@@ -175,6 +177,7 @@ export function createSessionStore(): SessionStore {
     substep: null,
     isAtStart: false,
     canUndo: false,
+    canUndoToChangedSlide: false,
     canRedo: false,
     isOwnRunSetAside: false,
     isChanged: false,

@@ -14,9 +14,9 @@ export function RunControls(): ReactNode {
   const session = useSession();
   const { screen } = useText();
   const isManual = useIsManual();
-  // Outside free play, undo would open the run of an earlier slide.
+  // Undo must not open the run of an earlier slide.
   const isFreePlay = useIsFreePlay();
-  const canUndo = useSessionState((state) => state.canUndo) && isFreePlay;
+  const canUndo = useSessionState((state) => (state.canUndo && isFreePlay) || state.canUndoToChangedSlide);
   const isCompared = useComparison() !== undefined;
   return (
     <>

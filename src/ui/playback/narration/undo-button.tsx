@@ -47,7 +47,8 @@ export function UndoButton({ className = '', keepsPlace = false }: UndoButtonPro
   useEffect(() => opened.set(session, (state) => ({ base: state.base ?? session.scenario() })), [session]);
   const runId = useSessionState((state) => state.runId);
   useEffect(() => earlierRuns.set(session, { [runId]: { acts: original, base } }), [session, runId, original, base]);
-  const hasActed = useSessionState(() => {
+  const hasActed = useSessionState(({ canUndoToChangedSlide }) => {
+    if (canUndoToChangedSlide) return true;
     const scenario = session.scenario();
     if (base !== undefined && hasOtherOptions(scenario, base)) return true;
     return scenario.acts.length !== original?.length || JSON.stringify(scenario.acts.at(-1)) !== JSON.stringify(original.at(-1));
