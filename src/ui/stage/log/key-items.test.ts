@@ -7,7 +7,12 @@ const SETTLED = { nodes, marks: [], railed: [], hasLabels: false, hidden: [], ke
 
 test('the key names only the states that are drawn', () => {
   expect(keyItems(SETTLED)).toEqual(['stable', 'committed']);
-  expect(keyItems({ ...SETTLED, nodes: nodes.map((node) => ({ ...node, stable: 0, commit: 0 })) })).toEqual(['unstable', 'stable']);
+  expect(
+    keyItems({
+      ...SETTLED,
+      nodes: nodes.map((node) => ({ ...node, durable: { ...node.durable, last: { term: 0, index: 0 } }, stable: 0, commit: 0 })),
+    }),
+  ).toEqual(['unstable', 'stable']);
 });
 
 test('hidden commits keep their name where the logs are the whole picture', () => {
