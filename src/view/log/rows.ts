@@ -138,7 +138,7 @@ export function majorityStable(nodes: readonly NodeView[], { voters, votersOutgo
 /** The highest index at which a majority of `voters` has one and the same entry on disk. */
 function stableOf(nodes: readonly NodeView[], voters: readonly NodeId[]): Index {
   const members = voters.map((id) => nodeOf(nodes, id)).filter((node) => node !== undefined);
-  const ends = members.map((node) => Math.min(node.stable, node.durable.last.index)).sort((a, b) => b - a);
+  const ends = members.map((node) => Math.min(lastOnDisk(node), node.durable.last.index)).sort((a, b) => b - a);
   for (let index = ends[voters.length >>> 1] ?? 0; index > 0; index--) {
     if (members.some((node) => holders(members, index, termAt(node, index)) * 2 > voters.length)) return index;
   }
@@ -148,7 +148,7 @@ function stableOf(nodes: readonly NodeView[], voters: readonly NodeId[]): Index 
 /** Undefined for what is not on the node's disk, 0 for what is in its snapshot (and so committed). */
 function termAt(node: NodeView, index: Index): Term | undefined {
   if (index <= node.log.snapshot.index) return 0;
-  return index <= Math.min(node.stable, node.durable.last.index) ? entryAt(node.log, index)?.term : undefined;
+  return index <= Math.min(lastOnDisk(node), node.durable.last.index) ? entryAt(node.log, index)?.term : undefined;
 }
 
 function holders(members: readonly NodeView[], index: Index, term: Term | undefined): number {

@@ -2,6 +2,7 @@
 import type { Index, Term } from '#raft';
 import type { NodeView } from '#sim';
 import { entryAt, lastIndexOf } from '#sim';
+import { lastOnDisk } from '../log/rows.ts';
 
 /** The most entries shown, and the pixels from one to the next. */
 export const STRIP = { entries: 6, pitch: 12 } as const;
@@ -19,8 +20,9 @@ export function stripLength({ log }: NodeView): number {
 
 export function stripCells(node: NodeView): readonly StripCell[] {
   const length = stripLength(node);
+  const saved = lastOnDisk(node);
   return Array.from({ length }, (_, i) => {
     const index = lastIndexOf(node.log) - length + 1 + i;
-    return { index, term: entryAt(node.log, index)?.term ?? 0, isOnDisk: index <= node.stable, isCommitted: index <= node.commit };
+    return { index, term: entryAt(node.log, index)?.term ?? 0, isOnDisk: index <= saved, isCommitted: index <= node.commit };
   });
 }

@@ -10,6 +10,7 @@ import { supersedingTerm, timeoutMillis, timerLeft, timerMillis } from '../frame
 import { namedType, roleOf } from '../frame/looks.ts';
 import { troubleWord } from '../inspector/trouble.ts';
 import { cellText } from '../log/cell-text.ts';
+import { lastOnDisk } from '../log/rows.ts';
 import { messageSentence } from '../network/inbox.ts';
 import { rivalLeaders } from '../network/leaders.ts';
 import { partitionGroups, sidesOf } from '../network/partition.ts';
@@ -149,9 +150,9 @@ const OF_NODE = {
   note: noteTip,
   halo: ({ id }, { text }) => ({ title: text.ring.legend.halo, text: text.marks.halo(id) }),
   strip: (_node, { text: { tips } }) => ({ title: tips.log.title, text: tips.log.strip }),
-  stable: ({ id, log, stable }, { text: { tips } }) => ({
+  stable: (node, { text: { tips } }) => ({
     title: tips.flag.stable,
-    text: tips.flag.stableMeans(id, Math.min(stable, lastIndexOf(log))),
+    text: tips.flag.stableMeans(node.id, Math.min(lastOnDisk(node), lastIndexOf(node.log))),
   }),
   commit: ({ id, commit }, { text: { tips } }) => ({ title: tips.flag.commit, text: tips.flag.commitMeans(id, commit) }),
   applied: ({ id, applied }, { text: { tips } }) => ({ title: tips.flag.applied, text: tips.flag.appliedMeans(id, applied) }),

@@ -38,6 +38,11 @@ async function showRandomRun(seed) {
   return { frames, session, host, close };
 }
 
+/** Raft ignores the end of a write that began in an earlier term. By Log Matching, the disk's last entry then vouches for those before it. */
+function isOnDisk({ stable, durable: { last }, log }, index) {
+  return index <= stable || (index <= last.index && entryAt(log, last.index)?.term === last.term);
+}
+
 test('every drawn cell shows what its own node knows, in rows that keep the node order', async () => {
   toggleMoreDetail();
   onTestFinished(toggleMoreDetail);
@@ -56,8 +61,8 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
           const index = Number(dataset.index);
           const term = firstElementChild.textContent.replace(/^t(erm )?/, '');
           drawn.push([node.id, index, term, dataset.stable, dataset.committed]);
-          own.push([node.id, index, `${entryAt(node.log, index)?.term}`, `${index <= node.stable}`, `${index <= node.commit}`]);
-          seen[index <= node.commit ? 'committed' : index <= node.stable ? 'stable' : 'unstable'] += 1;
+          own.push([node.id, index, `${entryAt(node.log, index)?.term}`, `${isOnDisk(node, index)}`, `${index <= node.commit}`]);
+          seen[index <= node.commit ? 'committed' : isOnDisk(node, index) ? 'stable' : 'unstable'] += 1;
           if (index > node.commit && frame.nodes.some(({ commit }) => commit >= index)) seen.committedElsewhere += 1;
         }
         const leader = leaderOf(frame);
