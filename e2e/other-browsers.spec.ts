@@ -30,6 +30,7 @@ for (const layout of sampleOf(['debug', 'learn', 'lab'] as const, 3)) {
     for (const cluster of [translated, plain]) {
       await cluster.page.emulateMedia({ reducedMotion: 'reduce' });
       await cluster.open('#leader-crash?step=60', layout);
+      await cluster.stayPaused();
     }
     const texts = ({ page }: ClusterPage) => page.locator('h1, h2, h3, button, td, dd').allTextContents();
     for (const key of ['1', '3', 'z', 'z', 'ArrowRight', 'k', 'Home']) {

@@ -3,6 +3,7 @@
 import { sampleOf, sampleSize } from '#testkit/sample';
 import { movedBetween, readPlaces } from '#testkit/ui/stage/fit/places';
 import { ClusterPage } from './support/cluster-page.ts';
+import { presenter } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const SCREENS = [
@@ -65,6 +66,8 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       const switchOn = async () => {
         await cluster.choose('client', 'Steady writes');
         await cluster.choose('faults', 'Random faults');
+        // In Present, these switches do not start playback.
+        if (name === 'a projector') await presenter(page).play.click();
         await expect(page.locator('[data-lane="faults"] [data-look]').first()).toBeAttached({ timeout: 120_000 });
         await page.keyboard.press('Space');
       };

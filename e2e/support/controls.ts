@@ -146,6 +146,7 @@ export const dialogs = group({
 export const presenter = group({
   slide: ['region', present.label],
   controls: ['group', present.controls],
+  play: ['button', present.play],
   backToSlide: ['button', present.backToSlide],
   showLogs: ['button', present.showLogs],
   exit: ['button', present.leave],
