@@ -55,11 +55,15 @@ export class SharedPlayhead {
   /** Returns the playhead's time on the second run's clock. */
   secondNow(): VirtualTime {
     const [first, second] = this.frames();
-    const frames = this.#runs[1].frames();
-    const { time } = frames.at(second);
+    const { time } = this.#runs[1].frames().at(second);
     const delay = this.#alignment.delayAt(0, first);
-    const next = second < frames.head() ? frames.at(second + 1).time : this.#runs[1].horizon();
+    const next = this.#nextEventTime(1, second);
     return delay === undefined ? time : Math.max(time, Math.min(next, this.#first.player.now() + delay));
+  }
+
+  #nextEventTime(side: Side, frame: FrameNumber): VirtualTime {
+    const run = this.#runs[side];
+    return frame < run.head() ? run.frames().at(frame + 1).time : run.horizon();
   }
 
   /** Makes one more event of a run. Returns false if it has none. */
@@ -179,7 +183,8 @@ export class SharedPlayhead {
     const delay = this.#alignment.delayAt(0, cursor);
     const isBehind = (): boolean => (delay === undefined ? this.#alignment.isAhead(0, cursor) : this.#runs[1].horizon() <= now + delay);
     while (isBehind() && this.#extendSecond());
-    const second = this.#alignment.secondAt(cursor, now);
+    // The playhead can wait at the time of an event that the first run has not shown yet. The second run's event at that time waits too.
+    const second = this.#alignment.secondAt(cursor, Math.min(now, this.#nextEventTime(0, cursor) - 1));
     // A story's violation may come before the scene that shows its harm.
     const violation = second > shown && this.#transition === undefined ? this.#runs[1].frames().firstBroken(shown, second) : undefined;
     if (violation !== undefined) return this.show(this.#alignment.pairAt(1, violation.number));

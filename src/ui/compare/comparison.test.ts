@@ -284,6 +284,29 @@ describe('links', () => {
     expect(numbers((await openCompared({ fragment: address.read(), storage })).comparison)).toEqual(shown);
   });
 
+  test.each([true, false])('the link of any paused picture opens both of its steps (Auto speed: %s)', async (byMeaning) => {
+    // The events of both runs happen at the same times. After a command, playback has to wait until they are computed.
+    const { session, comparison, address, pass, draw } = await openCompared({ fragment: '#leader-crash?step=60&versus=checkQuorum+on' });
+    session.setPlay({ byMeaning });
+    await session.act(WRITE);
+    const checked = new Set();
+    while (numbers(comparison)[0] < 130) {
+      session.play();
+      await pass(100);
+      // In this animation frame, the playhead can reach an event that the first run has not computed yet.
+      draw();
+      session.freeze();
+      await session.settled();
+      const shown = numbers(comparison);
+      if (checked.has(`${shown}`)) continue;
+      checked.add(`${shown}`);
+      const reopened = await openCompared({ fragment: address.read() });
+      expect(numbers(reopened.comparison)).toEqual(shown);
+      reopened.session.dispose();
+    }
+    expect(checked.size).toBeGreaterThan(10);
+  });
+
   test.each(['preVote+on.', 'preVote%20on)', 'preVote%2Bon', 'preVote:on'])('read versus=%s', async (value) => {
     expect((await openCompared({ fragment: `#leader-crash?versus=${value}` })).second.setup().preVote).toBe(true);
   });
