@@ -138,9 +138,15 @@ const BREACH = 'The page broke its policy';
 /** The browser's messages about the policy, and about an invalid SVG attribute. Failed downloads are allowed, because many tests cause them. */
 const BROWSER_COMPLAINT = /Content Security Policy|Trusted(HTML|Script)|<\w+> attribute /;
 
+/** Firefox reports it as an error of the page when leaving the page cancels a font's download. The status is NS_BINDING_ABORTED. */
+const CANCELLED_FONT = /^downloadable font: download failed .* status=2152398850 /;
+
 async function watch(context: BrowserContext): Promise<void> {
   // This includes unhandled rejections, the errors of workers and frames, and the errors that a boundary has caught.
-  context.on('weberror', (event) => complaints.push(`${event.error()}\n${event.error().stack}`));
+  context.on('weberror', (event) => {
+    const error = event.error();
+    if (!CANCELLED_FONT.test(`${error}`)) complaints.push(`${error}\n${error.stack}`);
+  });
   context.on('console', (message) => {
     // The browser's own messages have no arguments.
     const isLoggedError = message.type() === 'error' && message.args().length > 0;
