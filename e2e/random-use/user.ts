@@ -143,7 +143,8 @@ export class RandomUser {
     if (names.length === 0) return;
     const position = this.#random.below(names.length);
     this.#record(` and choose "${names[position].slice(0, 50)}"`);
-    await choices.nth(position).dispatchEvent('click');
+    // An earlier choice that is still opening may replace the list.
+    await choices.nth(position).dispatchEvent('click', undefined, BRIEFLY).catch(unlessTimedOut);
   }
 
   async #closePopup(): Promise<void> {
