@@ -11,6 +11,7 @@ import type { Plan } from '../playback/plan.ts';
 import { publishNarration } from '../playback/publish-narration.ts';
 import type { SessionParts } from '../playback/session-parts.ts';
 import type { RegionRun } from '../run/region-run.ts';
+import { nextEventTimeAfter } from '../run/run.ts';
 import { type SessionStore, update } from '../state/store.ts';
 import { SceneTransition } from './scene-transition.ts';
 
@@ -57,13 +58,8 @@ export class SharedPlayhead {
     const [first, second] = this.frames();
     const { time } = this.#runs[1].frames().at(second);
     const delay = this.#alignment.delayAt(0, first);
-    const next = this.#nextEventTime(1, second);
+    const next = nextEventTimeAfter(this.#runs[1], second);
     return delay === undefined ? time : Math.max(time, Math.min(next, this.#first.player.now() + delay));
-  }
-
-  #nextEventTime(side: Side, frame: FrameNumber): VirtualTime {
-    const run = this.#runs[side];
-    return frame < run.head() ? run.frames().at(frame + 1).time : run.horizon();
   }
 
   /** Makes one more event of a run. Returns false if it has none. */
@@ -184,7 +180,7 @@ export class SharedPlayhead {
     const isBehind = (): boolean => (delay === undefined ? this.#alignment.isAhead(0, cursor) : this.#runs[1].horizon() <= now + delay);
     while (isBehind() && this.#extendSecond());
     // The playhead can wait at the time of an event that the first run has not shown yet. The second run's event at that time waits too.
-    const second = this.#alignment.secondAt(cursor, Math.min(now, this.#nextEventTime(0, cursor) - 1));
+    const second = this.#alignment.secondAt(cursor, Math.min(now, nextEventTimeAfter(this.#runs[0], cursor) - 1));
     // A story's violation may come before the scene that shows its harm.
     const violation = second > shown && this.#transition === undefined ? this.#runs[1].frames().firstBroken(shown, second) : undefined;
     if (violation !== undefined) return this.show(this.#alignment.pairAt(1, violation.number));

@@ -8,7 +8,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
 import type { FrameNumber, RegionScene, VirtualTime } from '#sim';
-import type { Run } from '../run/run.ts';
+import { nextEventTimeAfter, type Run } from '../run/run.ts';
 import type { Animate } from '../state/scheduler.ts';
 import { isNarrating, isPaced, type SessionState, stop, stopAtQuietEnd, update } from '../state/store.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
@@ -115,9 +115,8 @@ export class Player {
   }
 
   #pausedTime(): VirtualTime {
-    const frames = this.#run.frames();
-    const { number, time, event } = frames.at(this.cursor());
-    const nextEventTime = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
+    const { number, time, event } = this.#run.frames().at(this.cursor());
+    const nextEventTime = nextEventTimeAfter(this.#run, number);
     // A first visit has an introduction to read, and the user watches the election timers run down meanwhile.
     const hasIntroduction = Boolean(this.#store.getState().sentenceLetters);
     const skipsWait = event.type === 'boot' && Number.isFinite(nextEventTime) && !hasIntroduction;
@@ -163,10 +162,8 @@ export class Player {
 
   /** Between two animation frames, the playhead can get ahead of the picture. It returns, so that no message vanishes at a pause. */
   #restAtPicture(drawnCursor: FrameNumber): void {
-    const frames = this.#run.frames();
     this.#cursor = Math.min(this.cursor(), drawnCursor);
-    const nextFrameTime = this.isAtHead() ? this.#run.horizon() : frames.at(this.#cursor + 1).time;
-    this.restsAt = Math.min(this.#drawnTime, this.#now, nextFrameTime);
+    this.restsAt = Math.min(this.#drawnTime, this.#now, nextEventTimeAfter(this.#run, this.#cursor));
   }
 
   /** Returns a playhead that rests between two events to its frame, so that the page shows the step itself. */

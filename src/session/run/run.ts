@@ -17,3 +17,8 @@ export interface Run {
   /** Lets the browser draw, once in a while. */
   yieldIfDue(): Promise<void>;
 }
+
+/** Returns the time of the event after a frame, whether or not that event has been computed yet. */
+export function nextEventTimeAfter(run: Run, frame: FrameNumber): VirtualTime {
+  return frame < run.head() ? run.frames().at(frame + 1).time : run.horizon();
+}

@@ -56,8 +56,8 @@ export function FoldedStrip({ isDetailed, hasNotes, prefersReason }: FoldedStrip
   const reason = explanationOf(narration, idea?.act === 'join' && !playing && outcome === undefined ? undefined : idea);
   const shownReason = playing || introduction === undefined ? reason : undefined;
   const explanation = shownReason ? <Sentence>{shownReason}</Sentence> : introduction;
-  const [textBox, needsLine] = useIsCut(prefersReason && outcome?.scene ? shownReason?.text : undefined);
-  const commands = needsLine ? undefined : (given ?? coming);
+  const [textBox, isReasonCut] = useIsCut(prefersReason && outcome?.scene ? shownReason?.text : undefined);
+  const commands = isReasonCut ? undefined : (given ?? coming);
   // A phone has room for a scene's note, but not for its event too.
   const event = !useIsUprightPhone() && hasNotes && isAtScene ? eventOf(narration) : undefined;
   // The second invitation of a first visit takes the place of Why?.
@@ -94,7 +94,9 @@ export function FoldedStrip({ isDetailed, hasNotes, prefersReason }: FoldedStrip
         )}
       </div>
       <div className={styles.buttons}>
-        {(needsLine || (hasNotes && scene && commands === undefined)) && <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>}
+        {(isReasonCut || (hasNotes && scene && commands === undefined)) && (
+          <small data-at-scene={isAtScene}>{story.scene(place, of)}</small>
+        )}
         {idea && <InvitationButtons idea={idea.act === undefined || hasTwoInvitations ? idea : { ...idea, offersCourse: false }} />}
         {offersReplay && <ReplayButton />}
         <NextButtons remedy={offersReplay ? undefined : outcome?.remedy} isDetailed={isDetailed} />
