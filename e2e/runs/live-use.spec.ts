@@ -2,6 +2,7 @@
  * A seeded user lets time pass, as a lecturer does who talks, and then pauses, goes back or gives a command. The clock is the test's.
  * Tests of paused steps cannot see what these controls do after playback.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { Random } from '#raft';
 import { sampleSize } from '#testkit/sample';
 import { EN } from '#view/text';
@@ -13,8 +14,10 @@ import { expect, type Page, test } from '../support/test.ts';
 const FRAME_MILLIS = 100;
 /** The shortest hold is 1.2 seconds, and the narration follows playback with a delay of up to two such frames. */
 const READABLE_MILLIS = 1_000;
-/** The picture can be one animation frame behind the playhead, in which a message travels up to this many pixels. */
-const ONE_FRAME = 6;
+/** The pixels by which a message that has almost reached its place may still move. */
+const SETTLING = 1;
+/** Messages that rest for this many animation frames are held for the reader, and are not just waiting for a node. */
+const FRAMES_OF_HOLD = 30;
 const LONGEST_TALK = 60;
 
 const PLACES = [
@@ -95,15 +98,15 @@ class User {
   }
 
   /** Pauses, and checks that nothing changes. */
-  async pause() {
-    const before = await this.steadyPicture();
+  async pause(picture = this.steadyPicture()) {
+    const before = await picture;
     await this.page.keyboard.press('Space');
     await this.rest();
     this.hasPaused = true;
     const { tokens, ...after } = await look(this.page);
     expect(after).toEqual({ step: before.step, headline: before.headline, sentence: before.sentence });
     for (const [id, [x, y]] of Object.entries(before.tokens)) {
-      expect(Math.hypot(tokens[id]?.[0] - x, tokens[id]?.[1] - y), `the distance that message ${id} has moved`).toBeLessThan(ONE_FRAME);
+      expect(Math.hypot(tokens[id]?.[0] - x, tokens[id]?.[1] - y), `the distance that message ${id} has moved`).toBeLessThan(SETTLING);
     }
   }
 
@@ -113,6 +116,19 @@ class User {
     let [before, picture] = [await glance(), await glance()];
     while (before.step !== picture.step || before.headline !== picture.headline) [before, picture] = [picture, await glance()];
     return picture;
+  }
+
+  /** Plays single animation frames until the messages have rested and move on, which is when they are fastest. */
+  async pictureAfterHold() {
+    const glance = () => this.page.clock.runFor(16).then(() => look(this.page));
+    let picture = await glance();
+    for (let framesAtRest = 0; ; ) {
+      const before = picture;
+      picture = await glance();
+      const isAtRest = Object.keys(before.tokens).length > 0 && isDeepStrictEqual(before.tokens, picture.tokens);
+      if (!isAtRest && framesAtRest >= FRAMES_OF_HOLD) return picture;
+      framesAtRest = isAtRest ? framesAtRest + 1 : 0;
+    }
   }
 
   /** Gives a command, and checks whether the run then plays. */
@@ -189,6 +205,12 @@ async function begin(page: Page, { address, isPresented, isLesson }, seed: numbe
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000));
   return user;
 }
+
+test('Pause moves no message at the end of a hold, also if a command has started playback', async ({ page }) => {
+  const user = await begin(page, PLACES[0], 1);
+  await user.write();
+  await user.pause(user.pictureAfterHold());
+});
 
 for (const [position, place] of PLACES.entries()) {
   for (let round = 0; round < sampleSize(3, 1); round += 1) {

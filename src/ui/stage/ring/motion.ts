@@ -95,14 +95,17 @@ export class Motion {
   /** Starts to listen; returns how to stop. */
   start(): () => void {
     const wake = () => this.wake();
-    const stop = this.#session.store.subscribe(wake);
+    const stop = this.#session.store.subscribe((state, previous) => {
+      // The player has just asked for its animation frame. A picture that is drawn before its tick would lag, and jump at a pause.
+      if (isMoving(state) && !isMoving(previous)) this.#cancelFrame();
+      this.wake();
+    });
     this.#still.addEventListener('change', wake);
     this.wake();
     return () => {
       stop();
       this.#still.removeEventListener('change', wake);
-      cancelAnimationFrame(this.#handle);
-      this.#handle = 0;
+      this.#cancelFrame();
       this.overlay.dispose();
     };
   }
@@ -132,6 +135,11 @@ export class Motion {
   /** Asks for a picture at the next animation frame. */
   wake(): void {
     if (this.#handle === 0) this.#handle = requestAnimationFrame((real) => this.#frame(real));
+  }
+
+  #cancelFrame(): void {
+    cancelAnimationFrame(this.#handle);
+    this.#handle = 0;
   }
 
   #frame(real: number): void {
