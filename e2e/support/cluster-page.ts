@@ -150,8 +150,10 @@ export class ClusterPage {
   /** Shows a place of the side panel by clicking, in either language. `name` is its value of the page parameter `tab`. */
   async show(name: string): Promise<void> {
     const { page } = this;
-    if (['regions', 'inside-node', 'disk-view'].includes(name))
-      return (await this.reach(page.locator(`:is([data-part="stage-bar"], [data-part="stage"]) [data-tool="${name}"]`))).click();
+    const viewTool = page.locator(`:is([data-part="stage-bar"], [data-part="stage"]) [data-tool="${name}"]`);
+    // The views of one node draw their own buttons once they have loaded, and More would cover those.
+    if (name === 'inside-node' || name === 'disk-view') return viewTool.click();
+    if (name === 'regions') return (await this.reach(viewTool)).click();
     if (!['details', 'legend', 'events', 'network', 'cluster', 'leader', 'disk'].includes(name)) {
       const menu = ({ client: 'client', groups: 'partition' } as const)[name] ?? 'details';
       return (await this.menu(menu)).locator(`[data-tool="${name}"]`).click();
