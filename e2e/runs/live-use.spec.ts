@@ -12,6 +12,7 @@ import { expect, type Page, test } from '../support/test.ts';
 
 /** The longest animation frame that playback counts in full. */
 const FRAME_MILLIS = 100;
+const USUAL_FRAME_MILLIS = 16;
 /** The shortest hold is 1.2 seconds, and the narration follows playback with a delay of up to two such frames. */
 const READABLE_MILLIS = 1_000;
 /** The pixels by which a message that has almost reached its place may still move. */
@@ -47,6 +48,18 @@ function look(page: Page) {
       ),
     };
   }, EN.screen.narration.label);
+}
+
+/**
+ * Returns true if each message travels at a constant speed or rests, in three pictures taken at equal intervals. When time begins to stand
+ * still, as it does for a slow node, the messages instead glide apart and slow down. Pause lets that glide end.
+ */
+function movesEvenly(first, second, third) {
+  return Object.entries(third.tokens).every(([id, [x, y]]) => {
+    const [from, via] = [first.tokens[id], second.tokens[id]];
+    if (from === undefined || via === undefined) return false;
+    return Math.hypot(x - 2 * via[0] + from[0], y - 2 * via[1] + from[1]) < SETTLING / 2;
+  });
 }
 
 class User {
@@ -110,21 +123,28 @@ class User {
     }
   }
 
-  /** Plays animation frames of the usual length, until the words and the step have caught up with the playhead and stay for a moment. */
+  /** Plays animation frames of the usual length, and returns what the user then sees. */
+  async glance(frames: number) {
+    await this.page.clock.runFor(frames * USUAL_FRAME_MILLIS);
+    return look(this.page);
+  }
+
+  /** Plays until the words and the step have caught up with the playhead and stay for a moment, and no message is gliding. */
   async steadyPicture() {
-    const glance = () => this.page.clock.runFor(250).then(() => look(this.page));
-    let [before, picture] = [await glance(), await glance()];
-    while (before.step !== picture.step || before.headline !== picture.headline) [before, picture] = [picture, await glance()];
-    return picture;
+    let before = await this.glance(15);
+    for (;;) {
+      const [first, second, third] = [await this.glance(9), await this.glance(3), await this.glance(3)];
+      if (before.step === third.step && before.headline === third.headline && movesEvenly(first, second, third)) return third;
+      before = third;
+    }
   }
 
   /** Plays single animation frames until the messages have rested and move on, which is when they are fastest. */
   async pictureAfterHold() {
-    const glance = () => this.page.clock.runFor(16).then(() => look(this.page));
-    let picture = await glance();
+    let picture = await this.glance(1);
     for (let framesAtRest = 0; ; ) {
       const before = picture;
-      picture = await glance();
+      picture = await this.glance(1);
       const isAtRest = Object.keys(before.tokens).length > 0 && isDeepStrictEqual(before.tokens, picture.tokens);
       if (!isAtRest && framesAtRest >= FRAMES_OF_HOLD) return picture;
       framesAtRest = isAtRest ? framesAtRest + 1 : 0;
