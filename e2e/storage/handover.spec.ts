@@ -61,3 +61,32 @@ test('commands, undo, reloads, second tabs, failed workers and deleted databases
     await expectHeadlessHash();
   }
 });
+
+test('the page is not settled while a step waits for a slow worker', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=40');
+  await cluster.stayPaused();
+  await cluster.button('Write a value').click();
+  await cluster.settled();
+  const start = await cluster.frame();
+
+  const requests = await page.evaluateHandle(() => {
+    const { postMessage } = Worker.prototype;
+    const held = [];
+    Worker.prototype.postMessage = function (...args) {
+      held.push(() => postMessage.apply(this, args));
+    };
+    const release = () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+    };
+    return { held, release };
+  });
+  await page.keyboard.press('.');
+  await expect.poll(() => requests.evaluate(({ held }) => held.length)).toBeGreaterThan(0);
+  expect([await cluster.root.getAttribute('data-settled'), await cluster.frame()]).toEqual(['false', start]);
+
+  await requests.evaluate(({ release }) => release());
+  await cluster.settled();
+  expect(await cluster.frame()).toBe(start + 1);
+});

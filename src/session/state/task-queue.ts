@@ -6,6 +6,7 @@ export class TaskQueue {
   #tail: Promise<void> = Promise.resolve();
   #pending = 0;
   readonly #onSettled: (outcome: Outcome) => void;
+  readonly #enqueueListeners = new Set<() => void>();
 
   /** `onSettled` receives the outcome of each task before the promise from `enqueue` resolves. */
   constructor(onSettled: (outcome: Outcome) => void) {
@@ -23,7 +24,15 @@ export class TaskQueue {
       () => settle({ ok: true }),
       (error: unknown) => settle({ ok: false, error }),
     );
-    return this.#tail;
+    const done = this.#tail;
+    for (const listener of this.#enqueueListeners) listener();
+    return done;
+  }
+
+  /** Calls the listener whenever a task has been added. Returns a function that unsubscribes it. */
+  onEnqueue(listener: () => void): () => void {
+    this.#enqueueListeners.add(listener);
+    return () => void this.#enqueueListeners.delete(listener);
   }
 
   /** Returns true if another task is waiting behind the running one. */

@@ -20,11 +20,18 @@ export function StateAttributes({ root }: { readonly root: RefObject<HTMLElement
     if (element === null) return;
     let turn = 0;
     let stopSecond: (() => void) | undefined;
-    const mark = () => {
-      const { cursor, head, status, playing, canUndo } = session.store.getState();
-      const now = ++turn;
-      const marks = { frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16), settled: 'false' };
+    const write = (marks: Readonly<Record<string, string>>): void => {
       for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
+    };
+    const mark = (): void => {
+      const { cursor, head } = session.store.getState();
+      write({ frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16) });
+      markPending();
+    };
+    const markPending = (): void => {
+      const { status, playing, canUndo } = session.store.getState();
+      const now = ++turn;
+      write({ settled: 'false' });
       if (!isDrawn || playing || status !== 'ready' || isArriving(session)) return;
       void Promise.all([session.settled(), loadPresetBeats(session).catch(() => undefined)]).then(() => {
         if (now !== turn) return;
@@ -36,7 +43,8 @@ export function StateAttributes({ root }: { readonly root: RefObject<HTMLElement
       });
     };
     mark();
-    const stops = [session.store.subscribe(mark), arrival.subscribe(session, mark)];
+    // A task, such as a step that waits for a worker, may change nothing in the store until it ends.
+    const stops = [session.store.subscribe(mark), arrival.subscribe(session, mark), session.parts?.queue.onEnqueue(markPending)];
     return () => {
       turn += 1;
       for (const stop of [...stops, stopSecond]) stop?.();
