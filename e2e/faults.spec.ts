@@ -248,10 +248,7 @@ test('a new cluster with asynchronous storage writes shows what waits in its two
   await cluster.settled();
   await expect(cluster.node(3)).toBeVisible();
   await expect(cluster.node(4)).toHaveCount(0);
-  await cluster.faster();
-  await transport(page).play.click();
-  await expect(cluster.leader().first()).toBeVisible();
-  await cluster.pause();
+  await cluster.elect();
   const leader = await cluster.leaderId();
   await select(cluster, leader);
   await cluster.show('client');
