@@ -11,6 +11,7 @@ import { FAILED_PRELOADS_HASH, failedPreloads } from './scripts/build/failed-pre
 import { playedPresets } from './scripts/build/played-presets.ts';
 import { preloadLinks } from './scripts/build/preload-links.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
+import { retriedImports } from './scripts/build/retried-imports.ts';
 import { scopedName } from './scripts/build/scoped-name.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
@@ -80,7 +81,7 @@ export default defineConfig({
   css: { modules: { generateScopedName: scopedName } },
   worker: {
     format: 'es',
-    plugins: () => [changedClasses(), ...notices.workers()],
+    plugins: () => [changedClasses(), retriedImports(), ...notices.workers()],
     // With the page's kind of hash, a font that both use is one file.
     rolldownOptions: { treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] }, output: { hashCharacters: 'hex' } },
   },

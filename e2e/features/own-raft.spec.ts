@@ -4,7 +4,7 @@ import { firefox } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { header, lab } from '../support/controls.ts';
+import { header, lab, transport } from '../support/controls.ts';
 import { StaticSite } from '../support/static-site.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -152,6 +152,23 @@ test('a syntax error and an exception mark their line, an endless loop ends, and
   await button(page, 'Check').click();
   await button(page, 'Cancel').click();
   await expect(page.getByText('Cancelled.')).toBeVisible();
+});
+
+test('Run works although scripts of the sandbox are aborted twice', async ({ page }) => {
+  const cluster = await open(page);
+  const aborted = [];
+  await page.route(/\/assets\/(sandbox-worker|ffi)-/, (route) => {
+    const url = route.request().url();
+    if (aborted.filter((each) => each === url).length === 2) return route.continue();
+    aborted.push(url);
+    return route.abort('aborted');
+  });
+  await write(page, REFERENCE);
+  await button(page, 'Run').click();
+  await expect(transport(page).pause).toBeVisible();
+  for (const key of '+++') await page.keyboard.press(key);
+  await expect(cluster.leader()).toHaveCount(1, SLOW);
+  expect(aborted).toHaveLength(4);
 });
 
 test.describe('with the service worker', () => {
