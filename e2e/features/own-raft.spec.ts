@@ -157,6 +157,7 @@ test('a syntax error and an exception mark their line, an endless loop ends, and
 test('Run works although scripts of the sandbox are aborted twice', async ({ page }) => {
   const cluster = await open(page);
   const aborted = [];
+  // Our own code imports the first script, and the QuickJS library imports the second.
   await page.route(/\/assets\/(sandbox-worker|ffi)-/, (route) => {
     const url = route.request().url();
     if (aborted.filter((each) => each === url).length === 2) return route.continue();

@@ -2,7 +2,7 @@
  * Gives every dynamic import of a worker three tries.
  *
  * Under a service worker, Chromium occasionally aborts the requests of a worker that imports several files at once, even if all of them
- * are stored. It can abort the second try too. The page retries its own imports through `Part`.
+ * are stored. It can abort the second try too. The page retries its own imports in src/session/part.ts.
  */
 import type { Plugin } from 'vite';
 
