@@ -67,7 +67,7 @@ async function leastOf(scenario: Scenario): Promise<LinkCost> {
 function costOf({ cluster, seed, acts }: Scenario): LinkCost {
   const world = new LocalRun(cluster, seed, WITH_PROGRAMS);
   let most: LinkCost = { touched: 0, kept: 0, millis: 0 };
-  for (let event = 0; event < EVENTS && !world.isFull(); event++) {
+  for (let event = 0; event < EVENTS && world.limitReached() === undefined; event++) {
     const { touched, kept } = world.cost;
     const began = process.cpuUsage();
     const act = event % 2 === 1 ? acts[event >> 1] : undefined;

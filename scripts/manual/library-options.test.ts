@@ -43,7 +43,8 @@ test('each documented value gives the cluster that a scenario file gives, as tex
     const read = readOptions(Object.entries(options).map((entry) => entry.join(': ')));
     expect(read.ok, `${name}: ${text}`).toBe(true);
     const { cluster } = read.file;
-    for (const value of [text, cluster[name]])
+    // A cluster has no field for some switches while they are off.
+    for (const value of [text, text === 'off' ? false : cluster[name]])
       expect(new Cluster({ ...options, [name]: value }).toScenario().cluster, `${name}: ${text}`).toEqual(cluster);
   }
 });

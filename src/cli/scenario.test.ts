@@ -45,6 +45,11 @@ test('a command that the comparison cannot leave out is one warning with its lin
 
 const fileOf = (step: string): string => folderWith({ 'a.raft': `scenario: x\nsteps:\n  when agreed: ${step}\n` });
 
+test('a file that has not checked what it says fails, and the corrected line is shown', async () => {
+  const { code, out } = await flotilla(['scenario', fileOf('expect safe within 5s')]);
+  expect({ code, out }).toEqual({ code: 1, out: expect.stringMatching(/“when agreed: expect safe for 5s”.*0 passed, 1 failed/s) });
+});
+
 test('a warning changes the exit code only with --strict', async () => {
   expect((await flotilla(['scenario', fileOf('partition 1')])).code).toBe(0);
   expect(await flotilla(['scenario', '--strict', fileOf('partition 1')])).toMatchObject({

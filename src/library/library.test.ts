@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeLink, PRESETS } from '#scenario';
-import { describeProblem, readScenarioFile, runScenario, runScenarioFile, scenarioLink } from './scenario.ts';
+import { describeProblem, readScenarioFile, runExperiment, runScenario, runScenarioFile, scenarioLink } from './scenario.ts';
 import { Cluster, type ClusterOptions, type Command, leaderOf } from './sim.ts';
 
 test.each<ClusterOptions>([{}, { etcd: true }, { algorithm: 'paper' }, { regions: [{ from: 'a', on: [1, 2, 3] }] }])(
@@ -68,4 +68,33 @@ test('a scenario file can be given as UTF-8 bytes', () => {
   for (const other of [Buffer.from(`\ufeff${text}`, 'utf16le'), undefined, null, 7, {}]) {
     expect(readScenarioFile(other).problems.map(describeProblem)).toEqual(['line 1: A scenario file must be a string or UTF-8 bytes.']);
   }
+});
+
+test.each([
+  [{ etcd: true }, 'etcd: on'],
+  [{ etcd: 'on', faithful: false, preVote: 'off', checkQuorum: undefined }, 'etcd: on\n  faithful: off\n  preVote: off'],
+  [{ raftexample: true }, 'raftexample: on'],
+])('the cluster %j has the program’s defaults, as a file has', (options, lines) => {
+  const { cluster } = new Cluster(options).toScenario();
+  expect(cluster).toEqual(readScenarioFile(`scenario: a\ncluster:\n  ${lines}\n`).file.cluster);
+  expect(cluster.faithful).toBe(options.faithful === false ? undefined : true);
+});
+
+test('every way to run a cluster fails at the limit on messages in flight, and names it', () => {
+  const cluster = new Cluster({ voters: 101, latency: '600s' });
+  expect(() => cluster.runFor(10_000_000)).toThrow('the limit of 50000 messages in flight');
+  expect(runScenario(cluster.toScenario(), cluster.frame.number).last.hash).toBe(cluster.frame.hash);
+  expect(() => runScenario(cluster.toScenario(), cluster.frame.number + 1)).toThrow('messages in flight');
+  const fileWith = (step) =>
+    readScenarioFile(`scenario: a\nruns: 1\ncluster:\n  voters: 101\n  latency: 600s\nsteps:\n  ${step}\n  measure t = time`).file;
+  for (const step of ['wait 10s', 'step 5000: crash 1'])
+    expect(describeProblem(runScenarioFile(fileWith(step)).trouble)).toContain('the limit of 50,000 messages in flight');
+  const { trials, incidents } = runExperiment(fileWith('wait 10s'));
+  expect({ values: trials[0].values, incidents }).toMatchObject({ values: [null], incidents: [{ code: 'limit-flights' }] });
+});
+
+test('a write commits after a follower has been paused for five minutes', () => {
+  const steps = ['when agreed: let old = leader', 'pause follower', 'wait 300s', 'put x = 1 at old', 'expect value x = 1 on old within 2s'];
+  const { file } = readScenarioFile(`scenario: a\ncluster:\n  voters: 3\nsteps:\n  ${steps.join('\n  ')}`);
+  expect(runScenarioFile(file).expectations).toMatchObject([{ ok: true }]);
 });

@@ -1,14 +1,16 @@
 /** From a scenario to its frames. */
 import type { ProgramLoader } from '#node';
 import type { Frame, FrameNumber, LocalRunOptions, RunOptions } from '#sim';
-import { LIMITS, LocalRun } from '#sim';
+import { LocalRun } from '#sim';
 import { framesOfActs } from './frames-of-acts.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface ScenarioRun {
-  /** Frame n stands at place n; fewer than asked for if the world became quiet. */
+  /** Frame n stands at place n; fewer than asked for if no event was pending, or if too many messages were in flight. */
   readonly frames: readonly Frame[];
   readonly last: Frame;
+  /** The run has ended at the limit on messages in flight. */
+  readonly hasTooManyFlights: boolean;
   /** Everything that each machine was asked, in order: what brings up a worker in the same state. */
   readonly journals: LocalRun['journals'];
 }
@@ -23,8 +25,8 @@ export async function loadRunOptions({ cluster }: Pick<Scenario, 'cluster'>, loa
  * Throws if the cluster runs etcd and `options.program` is missing.
  */
 export function runScenario(scenario: Scenario, upTo: FrameNumber = framesOfActs(scenario), options: LocalRunOptions = {}): ScenarioRun {
-  const { frames, head, journals } = replay(scenario, upTo, options);
-  return { frames, last: head, journals };
+  const run = replay(scenario, upTo, options);
+  return { frames: run.frames, last: run.head, journals: run.journals, hasTooManyFlights: run.hasTooManyFlights() };
 }
 
 export function replay(scenario: Scenario, upTo: FrameNumber, options: LocalRunOptions): LocalRun {
@@ -32,7 +34,7 @@ export function replay(scenario: Scenario, upTo: FrameNumber, options: LocalRunO
   for (const { after, command, at } of scenario.acts) {
     run.runTo(Math.min(after, upTo));
     // A quiet world never reaches the frame that the act follows.
-    if (run.head.number < after || run.head.number >= upTo) break;
+    if (run.head.number < after || run.head.number >= upTo || run.hasTooManyFlights()) break;
     run.act(command, at);
   }
   run.runTo(upTo);
@@ -42,7 +44,7 @@ export function replay(scenario: Scenario, upTo: FrameNumber, options: LocalRunO
 /** Like `replay` on a new run, but yields the number of each frame. It stops at the limits of a run, and returns the acts that it gave. */
 export function* replayInSteps(run: LocalRun, { acts }: Scenario, upTo: FrameNumber): Generator<FrameNumber, Scenario['acts']> {
   let given = 0;
-  while (run.head.number < Math.min(upTo, LIMITS.frames) && !run.isFull()) {
+  while (run.head.number < upTo && run.limitReached() === undefined) {
     const act = acts[given];
     const isDue = act !== undefined && act.after <= run.head.number;
     const frame = isDue ? run.act(act.command, act.at) : run.step();

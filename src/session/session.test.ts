@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
+import { decodeLink, encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { LIMITS } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { playedPreset } from '#testkit/scenario/played-preset';
@@ -431,7 +431,7 @@ test('a cluster without a running machine becomes quiet, and play stops', async 
 });
 
 /** With a limit so low that it is soon reached. */
-async function withLimit(name: 'frames' | 'keptBytes', limit: number, work: () => Promise<void>): Promise<void> {
+async function withLimit(name: 'frames' | 'keptBytes' | 'flights', limit: number, work: () => Promise<void>): Promise<void> {
   const limits = LIMITS as Record<typeof name, number>;
   const usual = limits[name];
   limits[name] = limit;
@@ -460,6 +460,41 @@ test('at the limit of acts or of frames nothing more is done, and a notice says 
     expect(session.store.getState()).toMatchObject({ head: 5_000, acts: 0, notice: { code: 'limit-frames' } });
   });
 });
+
+test.each([
+  ['flights', 30, 'limit-flights'],
+  ['keptBytes', 40_000, 'limit-kept'],
+] as const)(
+  'a link that reaches the limit on %s keeps its later commands, also after a reload and when it is shared',
+  async (name, limit, code) => {
+    const acts = [
+      { after: 80, command: { type: 'pause', node: 2 } },
+      { after: 1_500, command: { type: 'resume', node: 2 } },
+    ] as const;
+    const fragment = await encodeLink({ scenario: { ...presetScenario('calm-election'), acts }, step: 1_501 }, presetScenario);
+    await withLimit(name, limit, async () => {
+      const storage = memoryStorage();
+      const tab = await openDesk({ storage, fragment });
+      const { head, notice } = tab.session.store.getState();
+      expect({ code: notice?.code, endsBetweenCommands: head > 81 && head < 1_500 }).toEqual({ code, endsBetweenCommands: true });
+      tab.session.dismissNotice();
+      await tab.session.act({ type: 'crash', node: 1 });
+      expect(tab.session.store.getState()).toMatchObject({ head, notice: { code } });
+      tab.session.seek(90);
+      await tab.session.settled();
+      tab.hide();
+      const reloaded = await openDesk({ storage, fragment: tab.address.read() });
+      for (const { session } of [tab, reloaded])
+        expect(decodeLink(await session.share(), presetScenario).value.scenario.acts).toEqual(acts);
+      reloaded.session.dismissNotice();
+      reloaded.session.seek(100);
+      await reloaded.session.act({ type: 'resume', node: 2 });
+      expect(reloaded.session.store.getState()).toMatchObject({ head: 101, notice: null });
+      await reloaded.session.undo();
+      expect(reloaded.session.scenario().acts).toEqual(acts);
+    });
+  },
+);
 
 test('a run whose frames keep as much as a browser can hold ends there, and a notice says so', async () => {
   await withLimit('keptBytes', 400_000, async () => {

@@ -13,8 +13,9 @@ const ids = Array.from({ length: MACHINES }, (_, i) => i + 1);
 const ONE_LOOK = 2 * LIMITS.flights + WAYS;
 
 test('a change of all links looks at each message once, with as many machines and messages as there may be', () => {
-  const world = run({ voters: MACHINES, latency: 60_000, jitter: 0, duplicate: 1_000, heartbeatTick: 1, electionTick: 100 });
-  while (world.head.flights.length < LIMITS.flights) world.step();
+  const world = run({ voters: MACHINES, latency: LIMITS.micros, jitter: 0, duplicate: 1_000, heartbeatTick: 1, electionTick: 100 });
+  // The commands below add no message, so the run stays just below the limit.
+  while (world.cost.mostFlights < LIMITS.flights - 2 * MACHINES) world.step();
   const [left, right] = [ids.slice(0, 50), ids.slice(50)];
   for (const command of [
     { type: 'partition', groups: [left, right] },
@@ -72,30 +73,26 @@ test.each([{ liveness: true }, { placement: true }])(
   },
 );
 
-test('a network that is full says how many messages it drops, and a run that is not never does', () => {
-  const world = run({ latency: LIMITS.micros, heartbeatTick: 1 });
-  const dropped = () => world.head.facts.reduce((sum, fact) => sum + (fact.type === 'MessagesDropped' ? fact.count : 0), 0);
-  let before = 0;
-  while (dropped() === 0) {
-    before = world.head.flights.length;
-    world.step();
-  }
-  const { facts, flights } = world.head;
-  expect(facts.at(-1)?.type).toBe('MessagesDropped');
-  // All that the node sent found a place, or is counted.
-  const sent = flights.filter(({ sentIn }) => sentIn === world.head.number).length;
-  expect([flights.length, sent]).toEqual([LIMITS.flights, LIMITS.flights - before]);
+test('a run ends at the limit on messages in flight, and has discarded none', () => {
+  const world = run({ voters: MACHINES, latency: LIMITS.micros });
+  while (world.limitReached() === undefined) world.step();
+  const { flights } = world.head;
+  expect(world.limitReached()).toBe('limit-flights');
+  expect(flights.length).toBeGreaterThanOrEqual(LIMITS.flights);
+  expect(flights.length).toBe((MACHINES - 1) * new Set(flights.map(({ sentIn }) => sentIn)).size);
+  expect(() => world.step()).toThrow('the limit of 50000 messages in flight');
+  expect(() => world.act({ type: 'drop-all' })).toThrow('messages in flight');
 });
 
-test('what frames keep is counted: with thousands of messages on the way a frame costs its list of them', () => {
+test('with thousands of messages in flight, a frame costs far less than a copy of their list', () => {
   const world = run({ latency: LIMITS.micros, heartbeatTick: 1, duplicate: 1_000 });
-  while (world.head.flights.length < 4_000) world.step();
+  while (world.head.flights.length < 8_000) world.step();
   const [before, first] = [world.cost.kept, world.head.number];
   world.runTo(first + 100);
   const each = (world.cost.kept - before) / 100;
-  expect(each).toBeGreaterThan(0.5 * 4_000 * BYTES.reference);
-  expect(each).toBeLessThan(2 * 4_000 * BYTES.reference);
-  expect(world.isFull()).toBe(false);
+  expect(each).toBeGreaterThan(BYTES.flightList);
+  expect(each).toBeLessThan(0.1 * 8_000 * BYTES.reference);
+  expect(world.limitReached()).toBeUndefined();
 });
 
 test('the store that a frame shows anew is counted by its pairs', () => {

@@ -2,12 +2,14 @@
  * A run on machines in this process: the main loop without a wait. Everything that plays a scenario without a screen uses it:
  * presets, fast checks, tests.
  */
+
 import type { DiskPicture, NodeInput, NodeOutput, Program, WatchRules } from '#node';
 import { LocalHost } from '#node';
 import type { NodeId } from '#raft';
 import type { Command, FrameNumber, VirtualTime } from './command.ts';
+import { type RunLimit, RunLimitError } from './cost.ts';
 import type { Frame } from './frame.ts';
-import { type ClusterSetup, nodeConfig } from './setup.ts';
+import { type ClusterSetup, LIMITS, nodeConfig } from './setup.ts';
 import { worldOf } from './world.ts';
 import type { SimulationOptions, World } from './world-types.ts';
 
@@ -54,9 +56,13 @@ export class LocalRun {
     return this.#simulation.cost;
   }
 
-  /** Its frames keep as much as a run may. */
-  isFull(): boolean {
-    return this.#simulation.isFull();
+  /** Returns the limit that the run has reached, if any. */
+  limitReached(): RunLimit | undefined {
+    return this.cost.limitReached(this.head.number);
+  }
+
+  hasTooManyFlights(): boolean {
+    return this.cost.mostFlights >= LIMITS.flights;
   }
 
   /** When the next event is due; undefined when the world is quiet. */
@@ -69,8 +75,12 @@ export class LocalRun {
     return this.#simulation.peek()?.type === 'boot';
   }
 
-  /** One event; undefined when the world is quiet. */
+  /**
+   * Makes the next frame, and returns undefined if no event is pending. Throws a `RunLimitError` at the limit on messages in flight.
+   * The other limits bound the frames that are kept, so a caller that keeps none may pass them.
+   */
   step(): Frame | undefined {
+    if (this.hasTooManyFlights()) throw new RunLimitError('limit-flights', this.head.number);
     const event = this.#simulation.next();
     if (event === undefined) return undefined;
     const output = event.input === undefined ? undefined : this.#ask(event.node, event.input);
@@ -86,9 +96,9 @@ export class LocalRun {
     return this.step() as Frame;
   }
 
-  /** Makes frames until there are frames up to `target`, or the world is quiet. */
+  /** Makes frames until there are frames up to `target`, no event is pending, or too many messages are in flight. */
   runTo(target: FrameNumber): void {
-    while (this.head.number < target && this.step() !== undefined);
+    while (this.head.number < target && !this.hasTooManyFlights() && this.step() !== undefined);
   }
 
   /** What stands on that machine's disk now; undefined before its first start. */

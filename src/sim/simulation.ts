@@ -8,6 +8,7 @@
  * `LocalRun.step` is the simplest such caller. The steps are in `loop/`. To follow a plain cluster, skip the lines about modes, etcd and
  * raftexample, whose code is in `variants/`.
  */
+
 import type { NodeConfig, NodeInput, NodeOutput } from '#node';
 import { assert, type NodeId } from '#raft';
 import type { Command, VirtualTime } from './command.ts';
@@ -22,8 +23,9 @@ import { makeFrame } from './loop/make-frame.ts';
 import { commandEvent, queuedEvent, timeOfCommand, upcomingEvent } from './loop/next-event.ts';
 import type { Finding } from './monitors/monitor.ts';
 import { Monitors } from './monitors/monitors.ts';
+import { changeFrame } from './network/flight-list.ts';
 import { Network } from './network/network.ts';
-import { type ClusterSetup, LIMITS } from './setup.ts';
+import type { ClusterSetup } from './setup.ts';
 import { SimulationBase } from './simulation-base.ts';
 import { EtcdVariant, isForShell } from './variants/etcd.ts';
 import { EtcdNetwork } from './variants/etcd-network.ts';
@@ -77,7 +79,7 @@ export class Simulation extends SimulationBase implements World {
     const findings = output && this.#settleNode(event, output);
     this.#modes.beforeFrame(event, output);
     let frame = makeFrame(cluster, event, output, findings, this.#modes.hasSwitched);
-    if (cluster.setup.raftexample) frame = { ...frame, http: latestExchange(frame, cluster.frame.http) };
+    if (cluster.setup.raftexample) frame = changeFrame(frame, { http: latestExchange(frame, cluster.frame.http) });
     cluster.frame = this.#modes.afterFrame(frame, output);
     return cluster.frame;
   }
@@ -100,11 +102,6 @@ export class Simulation extends SimulationBase implements World {
   /** The estimated work and memory of the run so far. The object is updated in place. */
   get cost(): Readonly<Cost> {
     return this.#cluster.network.cost;
-  }
-
-  /** Returns true once the frames have reached the memory limit of a run. */
-  isFull(): boolean {
-    return this.cost.kept >= LIMITS.keptBytes;
   }
 
   #nextFromQueue(): SimEvent | undefined {

@@ -44,7 +44,6 @@ export interface Shared {
 export interface World {
   readonly origin: Frame;
   readonly cost: Readonly<Cost>;
-  isFull(): boolean;
   configOf(node: NodeId): NodeConfig;
   act(command: Command, at?: VirtualTime): void;
   peek(): Upcoming | undefined;

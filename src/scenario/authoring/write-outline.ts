@@ -86,12 +86,17 @@ export function writeOutline({ rows, scenario, openingView }: Outline): string {
   return withCluster(`${lines.join('\n').trimEnd()}\n`, scenario.cluster);
 }
 
-/** Some defaults depend on whether a file has a `step N:` command. Writes out the options that an edit would change that way. */
+/**
+ * Some defaults depend on the kind of file, which an edit can change: a first question makes it a lesson, for example. Writes out the
+ * options that would then change, and those of `programDefaults`.
+ */
 function withCluster(source: string, cluster: ClusterSetup): string {
   const read = readScenarioFile(source);
   if (!read.ok) return source;
   const actual: Readonly<Record<string, unknown>> = { ...read.file.cluster };
-  const changed = Object.entries(cluster).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(actual[key]));
+  const differing = Object.entries(cluster).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(actual[key]));
+  const unstated = (read.file.unstated?.options ?? []).map((key): [string, unknown] => [key, cluster[key] ?? false]);
+  const changed = [...new Map([...differing, ...unstated])];
   if (changed.length === 0) return source;
   const lines = linesOf(source);
   const { index, indentation } = sectionIn(lines, 'cluster');

@@ -148,12 +148,12 @@ test('variants set times and numbers, and have steps of their own', () => {
   expect(valuesOf(text(steps, TWO))).toEqual([5, 2, 1_007, 6]);
 });
 
-test('a time without a unit stays microseconds, with a warning in the runs that use it', () => {
+test('a time without a unit stays microseconds, and fails in the runs that use it', () => {
   const { file, result } = experimentOf(text(MEASURE, 'cluster:\n  jitter: 9\ncompare:\n  a: latency 50\n  b: latency 0\n'), 1);
   expect(file.cluster.latency).toBe(50);
   expect(result.incidents).toMatchObject([
-    { reason: 'bare-time', line: 3, runs: 2 },
-    { reason: 'bare-time', line: 5, runs: 1 },
+    { type: 'expectation', line: 3, runs: 2, hint: { en: expect.stringContaining('“jitter: 9ms”') } },
+    { type: 'expectation', line: 5, runs: 1, hint: { en: expect.stringContaining('“latency: 50ms”') } },
   ]);
 });
 

@@ -1,7 +1,7 @@
 /** The keys `runs` and `compare` of a scenario file, which with its `measure` steps make an experiment. */
-import { type ClusterSetup, DEFAULT_SETUP } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP, type ProgramOption, programOptions } from '#sim';
 import { isPlain } from '../plain-text.ts';
-import { type Header, isBareTime, type Written } from './cluster.ts';
+import { type BareTime, bareTimesIn, type Header, type Written } from './cluster.ts';
 import { STEP_VERBS } from './command.ts';
 import { DEFAULT_RUNS, EXPERIMENT_LIMITS } from './experiment-limits.ts';
 import { LineReader, unquoted } from './line.ts';
@@ -10,7 +10,15 @@ import type { FileStep } from './read.ts';
 import { keyOf, type Line } from './source-line.ts';
 import { tidyLine } from './tidy.ts';
 
-export interface Variant {
+/** What the text of a cluster leaves open, and its author should state. */
+export interface OptionGaps {
+  /** The options whose time has no unit. */
+  readonly bareTimes?: readonly BareTime[] | undefined;
+  /** The options of `programDefaults` that the text omits, and the line that chooses the program. */
+  readonly unstated?: { readonly options: readonly ProgramOption[]; readonly line: number } | undefined;
+}
+
+export interface Variant extends OptionGaps {
   /** Empty in a file without `compare`. */
   readonly label: string;
   readonly cluster: ClusterSetup;
@@ -20,8 +28,6 @@ export interface Variant {
   readonly parameters: Options;
   /** Absent if all variants take the file's steps. */
   readonly steps?: readonly FileStep[];
-  /** The lines of the options whose time has no unit. */
-  readonly bareTimes?: readonly number[];
 }
 
 export interface Measure {
@@ -77,7 +83,7 @@ export class ExperimentBlock {
     const known = problems.length;
     const common = clusterOf(base);
     if (this.#rows.size === 0)
-      return common === undefined ? [] : [{ label: '', cluster: common, options: [], parameters: new Map(), ...bareTimesIn(base) }];
+      return common === undefined ? [] : [{ label: '', cluster: common, options: [], parameters: new Map(), ...gapsIn(base, common) }];
     const ofBase = problems.splice(known);
     const found = new Set<FileProblem>();
     const variants = [...this.#rows].flatMap(([label, { line, options }]) => {
@@ -88,7 +94,7 @@ export class ExperimentBlock {
         const inherited = ofBase.find((each) => each.line === problem.line && each.code === problem.code);
         found.add(inherited ?? (problem.line === line.number ? problem : { ...problem, line: line.number, column: line.at }));
       }
-      return cluster === undefined ? [] : [{ label, cluster, options: [...options.keys()], parameters, ...bareTimesIn(merged) }];
+      return cluster === undefined ? [] : [{ label, cluster, options: [...options.keys()], parameters, ...gapsIn(merged, cluster) }];
     });
     problems.push(...found);
     return variants;
@@ -130,7 +136,9 @@ export function optionsIn(line: Line): Options {
   return options;
 }
 
-function bareTimesIn(options: Options): Pick<Variant, 'bareTimes'> {
-  const lines = [...options].flatMap(([key, { number, value }]) => (isBareTime(key, value) ? [number] : []));
-  return lines.length === 0 ? {} : { bareTimes: [...new Set(lines)] };
+function gapsIn(options: Options, cluster: ClusterSetup): OptionGaps {
+  const bareTimes = bareTimesIn(options);
+  const omitted = programOptions(cluster).filter((option) => !options.has(option));
+  const line = options.get(cluster.etcd ? 'etcd' : 'raftexample')?.number ?? 1;
+  return { ...(bareTimes.length > 0 && { bareTimes }), ...(omitted.length > 0 && { unstated: { options: omitted, line } }) };
 }

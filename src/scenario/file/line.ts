@@ -125,7 +125,7 @@ export class LineReader {
     if (inner !== undefined) return { type: 'next', of: this.#nodeOf({ ...word, text: inner, at: word.at + 'next('.length }) };
     const [keyword, place = '1'] = /^follower(?:\((\d{1,3})\))?$/.exec(word.text) ?? [];
     if (keyword !== undefined) return { type: 'follower', place: placeOf(place, word.at) };
-    // Stored lessons may depend on this reading, so it gets a warning and not an error.
+    // Stored lessons may depend on this reading, so it is a failed check and not an error.
     if (word.text.startsWith('follower')) return { type: 'follower', place: 1, misread: word.text };
     if (word.text === 'leader') return { type: 'leader' };
     if (/^\d+$/.test(word.text)) return { type: 'id', id: placeOf(word.text, word.at) };

@@ -19,6 +19,11 @@ export const ONLY_PREFIX = /^only\s+(?:"(?:[^"\\]|\\.)*"[\s,、]*)+:\s*/;
 const QUOTED_OR_PARAMETER = /"(?:[^"\\]|\\.)*"|\$\w+/g;
 const HEARTBEAT_WAIT = /^(?:at|after|past)\s[^:]*\$heartbeat\b/;
 
+/** Recognises a `measure` step by its text, because a step with a parameter can be read only once a variant is chosen. */
+export function isMeasureStep(text: string): boolean {
+  return /(?:^|:\s*)measure\s+\w+\s*=/.test(text.replace(QUOTED, ''));
+}
+
 /** `common` is the file as read without rewriting. It is the result if no step depends on the variant. */
 export function withVariantSteps(
   common: ReadScenarioFile,
@@ -59,7 +64,7 @@ function stepOf(line: Line, label: string, labels: readonly string[]): Line | un
     return name;
   });
   const text = line.text.slice(prefix.length);
-  if (/(?:^|:\s*)measure\s+\w+\s*=/.test(text.replace(QUOTED, ''))) throw new FileTrouble('measure-in-variant', line.at);
+  if (isMeasureStep(text)) throw new FileTrouble('measure-in-variant', line.at);
   return named.includes(label) ? { ...line, text, at: line.at + prefix.length } : undefined;
 }
 

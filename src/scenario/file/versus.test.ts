@@ -39,8 +39,6 @@ test.each([
 });
 
 test.each([
-  ['latency 20', 'crash 1', ['bare-time']],
-  ['preVote on; jitter: 5', 'crash 1', ['bare-time']],
   ['latency 20ms', 'crash 1', []],
   ['without 2', 'crash 1', ['versus-no-command']],
   ['without 1', 'crash 1', []],
@@ -59,4 +57,12 @@ test('a printed file keeps a branch', async () => {
 test('a run with another seed is no branch', async () => {
   const first = scenarioOf();
   expect(readVersus(await branchVersus({ ...first, seed: 2 }), first).problem.code).toBe('versus-no-branch');
+});
+
+test.each([
+  ['latency 20', '“latency: 20ms”'],
+  ['preVote on; jitter: 5', '“jitter: 5ms”'],
+])('“%s” fails at its line, because its time has no unit', (versus, corrected) => {
+  const { expectations } = runScenarioFile(read(`versus: ${versus}`).file);
+  expect(expectations).toMatchObject([{ line: 2, ok: false, hint: { en: expect.stringContaining(corrected) } }]);
 });

@@ -13,7 +13,7 @@ import { clampSpeed } from '../playback/playhead.ts';
 import { lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { SimulatedRun } from '../run/simulated-run.ts';
 import type { OpenScreen } from '../state/screens.ts';
-import { type Notice, notify, type OriginalSlide, stop, update } from '../state/store.ts';
+import { type Notice, notify, type OriginalSlide, update } from '../state/store.ts';
 import { applyLinkContent } from './link-state.ts';
 import type { Opener, OpenerContext } from './opener.ts';
 
@@ -206,7 +206,7 @@ export class Startup {
     const built = await run.make(scenario, step, 'keep-partial', needsWholeRun ? undefined : showEarly);
     if (built === undefined) return;
     if (!isShown) show(built);
-    else if (built.isFull()) stop(session.store, 'limit-kept');
+    else run.stopAtLimit();
     opener.keepUnfinishedAsBranch(scenario, step);
   }
 

@@ -9,7 +9,7 @@ import type { SessionState } from '../state/store.ts';
 const VIEWING_TIME = 5_000;
 /** The minimum election timeouts that the cluster gets to recover, unless playback is calm sooner. */
 const RECOVERY_TIMEOUTS = 8;
-const RUN_LIMITS: ReadonlySet<string> = new Set(['limit-acts', 'limit-frames', 'limit-kept']);
+const RUN_LIMITS: ReadonlySet<string> = new Set(['limit-acts', 'limit-frames', 'limit-kept', 'limit-flights']);
 
 interface FaultTarget {
   readonly store: StoreApi<SessionState>;

@@ -1,7 +1,19 @@
 /** Every frame so far, by number and by time. Looking back is an index. */
 
-import type { ClusterSetup, Frame, FrameNumber, KeyEvents, Moment, VirtualTime } from '#sim';
-import { lastAtMost, Moments, RegionEvents, regionFrame, regionSetup } from '#sim';
+import {
+  type ClusterSetup,
+  changeFrame,
+  type Frame,
+  type FrameNumber,
+  type KeyEvents,
+  lastAtMost,
+  type Moment,
+  Moments,
+  RegionEvents,
+  regionFrame,
+  regionSetup,
+  type VirtualTime,
+} from '#sim';
 
 /** Invariant: frame n stands at place n; times never fall. */
 export class Frames {
@@ -53,7 +65,7 @@ export class Frames {
     const frame = this.#frames[place] as Frame;
     if (frame.regions === undefined) return frame;
     // Its hash stays that of the whole run.
-    const seen = this.#seen[place] ?? { ...regionFrame(frame, this.#region), hash: frame.hash };
+    const seen = this.#seen[place] ?? changeFrame(regionFrame(frame, this.#region), { hash: frame.hash });
     this.#seen[place] = seen;
     return seen;
   }

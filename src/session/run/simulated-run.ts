@@ -2,7 +2,17 @@
 import type { NodeConfig, NodeOutput } from '#node';
 import { assert, type NodeId } from '#raft';
 import { type Act, framesOfActs, type Scenario } from '#scenario';
-import { type Command, type Frame, type FrameNumber, LIMITS, type SimEvent, type Upcoming, type VirtualTime, type World } from '#sim';
+import {
+  type Command,
+  type Frame,
+  type FrameNumber,
+  LIMITS,
+  type RunLimit,
+  type SimEvent,
+  type Upcoming,
+  type VirtualTime,
+  type World,
+} from '#sim';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
 import { NodeHosts } from '../workers/node-hosts.ts';
 import { type Engine, singleGroupEngine } from './engine.ts';
@@ -63,7 +73,7 @@ export class SimulatedRun {
     const target = Math.min(Math.max(head, scenario.acts.length === 0 ? 0 : framesOfActs(scenario)), LIMITS.frames);
     let sliceEnd = scheduler.millis() + SLICE;
     let acts = 0;
-    while (run.frames.head() < target && !run.isFull()) {
+    while (run.frames.head() < target && run.limitReached() === undefined) {
       const next = run.frames.head() + 1;
       const act = scenario.acts[acts];
       if (act !== undefined && act.after < next) {
@@ -79,7 +89,9 @@ export class SimulatedRun {
       sliceEnd = scheduler.millis() + SLICE;
     }
     // A quiet run never reaches the frames that later acts follow. All done: the very object, so that `===` says "unchanged".
-    run.#scenario = acts === scenario.acts.length ? scenario : { ...scenario, acts: scenario.acts.slice(0, acts) };
+    // A run that ends at a limit keeps its later commands, so that saving or sharing it loses none.
+    const keepsAll = acts === scenario.acts.length || run.limitReached() !== undefined;
+    run.#scenario = keepsAll ? scenario : { ...scenario, acts: scenario.acts.slice(0, acts) };
     return run;
   }
 
@@ -95,9 +107,9 @@ export class SimulatedRun {
     return this.frames.head() >= (this.engine.program?.lastFrame ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Its frames keep as much as a run may. */
-  isFull(): boolean {
-    return this.#simulation.isFull();
+  /** Returns the limit at which the run has ended, if any. */
+  limitReached(): RunLimit | undefined {
+    return this.#simulation.cost.limitReached(this.frames.head());
   }
 
   /** Time of the event being asked for, or else of the next one; undefined = the run is quiet. */

@@ -51,8 +51,6 @@ export class ClusterState {
   frame: Frame;
   /** The number of frames that this cluster has made. It is lower than the frame's number if other Raft groups make frames too. */
   framesMade = 0;
-  /** The part of `network.dropped` that frames have already reported. */
-  reportedDrops = 0;
 
   constructor(setup: ClusterSetup, seed: number, options: SimulationOptions, { queue, network, begins, shared }: Parts) {
     this.setup = setup;

@@ -3,6 +3,7 @@
 import type { NodeOutput } from '#node';
 import type { Frame, FrameEvent, NodeView } from '../frame.ts';
 import { chain, finish, mix, mixMessage, mixText } from '../hash.ts';
+import { storedFlights } from '../network/flight-list.ts';
 import { nodeOf } from '../role.ts';
 import type { SimEvent } from '../world-types.ts';
 
@@ -31,7 +32,7 @@ export function hashFrame(previous: number, event: SimEvent, output: NodeOutput 
   if (event.event.type === 'deliver') h = mix(h, event.event.flight.id);
   if (event.event.type === 'command') h = mixText(h, JSON.stringify(inOrder(event.event.command)));
   if (output !== undefined) h = mixOutput(h, output, nodeOf(frame.nodes, event.node));
-  h = mix(mix(h, frame.flights.length), frame.links.length);
+  h = mix(mix(h, storedFlights(frame).length), frame.links.length);
   // A second lane, so that two runs do not look equal by chance.
   const high = finish(mix(h, low ^ 0x5bd1_e995)) & 0x1f_ffff;
   return high * 4_294_967_296 + (finish(h) >>> 0);

@@ -7,6 +7,7 @@ import type { NodeOutput } from '#node';
 import type { NodeId } from '#raft';
 import type { Frame } from '../frame.ts';
 import type { Finding } from '../monitors/monitor.ts';
+import { changeFrame, toFrame } from '../network/flight-list.ts';
 import type { SimEvent } from '../world-types.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { hashFrame } from './frame-hash.ts';
@@ -16,7 +17,7 @@ const NO_VIOLATIONS: Frame['violations'] = [];
 
 /** Returns frame 0, which shows the cluster before its first event. */
 export function originFrame({ machines, network, calls, seed }: ClusterState): Frame {
-  return {
+  return toFrame({
     number: 0,
     time: 0,
     event: { type: 'origin' },
@@ -27,7 +28,7 @@ export function originFrame({ machines, network, calls, seed }: ClusterState): F
     facts: NO_FACTS,
     violations: NO_VIOLATIONS,
     hash: seed,
-  };
+  });
 }
 
 /** `findings` are the violations that the safety monitors have found in this event. */
@@ -38,7 +39,7 @@ export function makeFrame(
   findings: readonly Finding[] | undefined,
   haveAllNodesChanged: boolean,
 ): Frame {
-  const frame = {
+  const frame = toFrame({
     number: cluster.nextFrameNumber,
     time: event.time,
     event: event.event,
@@ -46,15 +47,15 @@ export function makeFrame(
     flights: cluster.network.share(),
     links: cluster.network.changedLinks,
     calls: cluster.calls.shown,
-    facts: output === undefined ? NO_FACTS : factsOf(cluster, output),
+    facts: output?.facts ?? NO_FACTS,
     violations: violationsWith(cluster, findings),
     hash: 0,
-  };
+  });
   cluster.framesMade += 1;
   frame.hash = hashFrame(cluster.frame.hash, event, output, frame, cluster.framesMade);
   // Only an etcd server writes log lines, and only a Raft program reports the handler that it ran.
-  if (output?.host?.logged !== undefined) return { ...frame, logged: output.host.logged };
-  return output?.handled === undefined ? frame : { ...frame, handled: output.handled };
+  if (output?.host?.logged !== undefined) return changeFrame(frame, { logged: output.host.logged });
+  return output?.handled === undefined ? frame : changeFrame(frame, { handled: output.handled });
 }
 
 /** An event normally changes at most one node, so only that node's view is replaced. */
@@ -66,14 +67,6 @@ function nodeViews({ frame, machines }: ClusterState, changed: NodeId, haveAllCh
   const nodes = previous.slice();
   nodes[changed - 1] = machine.view;
   return nodes;
-}
-
-/** Returns the decisions that the node has reported, with one more fact if the network was too full for its messages. */
-function factsOf(cluster: ClusterState, { facts, messages }: NodeOutput): Frame['facts'] {
-  const count = cluster.network.dropped - cluster.reportedDrops;
-  if (messages.length === 0 || count === 0) return facts;
-  cluster.reportedDrops += count;
-  return [...facts, { type: 'MessagesDropped', count }];
 }
 
 /** Returns all violations so far. A violation is `expected` if Raft does not promise to prevent it in this cluster. */

@@ -2,6 +2,12 @@
 import type { MessageId, VirtualTime } from '../command.ts';
 import { BYTES, type Cost } from '../cost.ts';
 import type { Flight } from '../frame.ts';
+import { FlightList, joinChunks, type StoredFlights } from './flight-list.ts';
+
+const CHUNK_LENGTH = 128;
+
+/** Up to this length, a copy of the whole list needs no more memory than a `FlightList`. */
+const PLAIN_LENGTH = 256;
 
 /**
  * Owns the messages in flight, and adds the memory that frames need for them to the run's cost.
@@ -10,94 +16,155 @@ import type { Flight } from '../frame.ts';
  * - The flights are sorted by id, which is the order in which they were sent.
  * - A flight is immutable, because earlier frames refer to it. To change a flight, replace it.
  * - A lost flight stays in the list until its `due` time, so that the picture can fade it out.
+ * - There is at least one chunk, and only a sole chunk can be empty. Two neighbouring chunks never fit into one.
+ * - A chunk that a frame refers to is never changed, but copied first.
  */
 export class Flights {
   readonly #cost: Cost;
-  #flights: Flight[] = [];
-  /** The copy that `share` last returned, or undefined if the list has changed since then. */
-  #sharedCopy: readonly Flight[] | undefined;
+  readonly #chunks: Flight[][] = [[]];
+  /** The chunks that no frame refers to. */
+  readonly #unshared = new Set<Flight[]>(this.#chunks);
+  #count = 0;
+  /** The list that `share` last returned, or undefined if the flights have changed since then. */
+  #shared: StoredFlights | undefined;
+  /** See `FlightList`. */
+  readonly #joinedLists: FlightList[] = [];
+  /** The time at which each lost flight finishes fading. */
+  readonly #fadeEnds = new Map<MessageId, VirtualTime>();
   /** No lost flight finishes fading before this time. */
-  #nextFadeEnd: VirtualTime | undefined;
+  #nextFadeEnd = Number.POSITIVE_INFINITY;
 
   constructor(cost: Cost) {
     this.#cost = cost;
   }
 
   get count(): number {
-    return this.#flights.length;
+    return this.#count;
   }
 
   find(id: MessageId): Flight | undefined {
-    const index = this.#indexOf(id);
-    return index < 0 ? undefined : this.#flights[index];
+    const chunk = this.#chunks[this.#chunkIndexOf(id)] as Flight[];
+    const index = indexIn(chunk, id);
+    return index < 0 ? undefined : chunk[index];
   }
 
   /** Returns a copy, so that the caller can change flights while it iterates. */
   list(): readonly Flight[] {
-    return this.#flights.slice();
+    return joinChunks(this.#chunks);
   }
 
-  /** Returns the list for a frame. Successive frames share one array for as long as no flight changes. */
-  share(): readonly Flight[] {
-    if (this.#sharedCopy === undefined) {
-      this.#sharedCopy = this.list();
-      this.#cost.kept += this.count * BYTES.reference;
-    }
-    return this.#sharedCopy;
+  /** Returns the list for a frame. Successive frames share one list for as long as no flight changes. */
+  share(): StoredFlights {
+    this.#shared ??= this.#count <= PLAIN_LENGTH ? this.#plainCopy() : this.#sharedChunks();
+    return this.#shared;
+  }
+
+  #plainCopy(): readonly Flight[] {
+    this.#cost.kept += this.#count * BYTES.reference;
+    return this.list();
+  }
+
+  #sharedChunks(): FlightList {
+    let references = this.#chunks.length;
+    for (const chunk of this.#unshared) references += chunk.length;
+    this.#unshared.clear();
+    this.#cost.kept += references * BYTES.reference + BYTES.flightList;
+    return new FlightList(this.#chunks.slice(), this.#count, this.#joinedLists);
   }
 
   /** The flight's id must be higher than all earlier ids. */
   add(flight: Flight): void {
     const { entries, snapshot } = flight.message;
-    this.#flights.push(flight);
-    this.#sharedCopy = undefined;
+    if (this.#chunks.at(-1)?.length === CHUNK_LENGTH) this.#chunks.push([]);
+    this.#chunkToChange(this.#chunks.length - 1).push(flight);
+    this.#count += 1;
+    this.#cost.mostFlights = Math.max(this.#cost.mostFlights, this.#count);
     this.#cost.kept += BYTES.flight + entries.length * BYTES.entry + (snapshot?.data?.length ?? 0);
   }
 
   /** Replaces the flight that has the same id, if there still is one. */
   replace(flight: Flight): void {
-    if (flight.status === 'lost') this.#noteFadeEnd(flight.due);
-    const index = this.#indexOf(flight.id);
+    const chunkIndex = this.#chunkIndexOf(flight.id);
+    const index = indexIn(this.#chunks[chunkIndex] as Flight[], flight.id);
     if (index < 0) return;
-    this.#flights[index] = flight;
-    this.#sharedCopy = undefined;
+    this.#chunkToChange(chunkIndex)[index] = flight;
     this.#cost.touched += 1;
     this.#cost.kept += BYTES.flight;
+    if (flight.status !== 'lost') return;
+    this.#fadeEnds.set(flight.id, flight.due);
+    this.#nextFadeEnd = Math.min(this.#nextFadeEnd, flight.due);
   }
 
   remove(id: MessageId): void {
-    const index = this.#indexOf(id);
+    const chunkIndex = this.#chunkIndexOf(id);
+    const index = indexIn(this.#chunks[chunkIndex] as Flight[], id);
     if (index < 0) return;
-    this.#flights.splice(index, 1);
-    this.#sharedCopy = undefined;
+    this.#chunkToChange(chunkIndex).splice(index, 1);
+    this.#count -= 1;
+    this.#mergeWithNext(chunkIndex);
+    this.#mergeWithNext(chunkIndex - 1);
   }
 
   /** Removes the lost flights that have finished fading. */
   removeFaded(now: VirtualTime): void {
-    if (this.#nextFadeEnd === undefined || this.#nextFadeEnd > now) return;
-    this.#flights = this.#flights.filter(({ status, due }) => status !== 'lost' || due > now);
-    this.#sharedCopy = undefined;
-    this.#nextFadeEnd = undefined;
-    for (const { status, due } of this.#flights) if (status === 'lost') this.#noteFadeEnd(due);
+    if (this.#nextFadeEnd > now) return;
+    this.#nextFadeEnd = Number.POSITIVE_INFINITY;
+    for (const [id, end] of this.#fadeEnds) {
+      if (end > now) this.#nextFadeEnd = Math.min(this.#nextFadeEnd, end);
+      else {
+        this.#fadeEnds.delete(id);
+        this.remove(id);
+      }
+    }
   }
 
-  #noteFadeEnd(time: VirtualTime): void {
-    this.#nextFadeEnd = Math.min(this.#nextFadeEnd ?? time, time);
+  /** Returns the chunk at this index, after replacing it with a copy if a frame refers to it. */
+  #chunkToChange(index: number): Flight[] {
+    this.#shared = undefined;
+    const chunk = this.#chunks[index] as Flight[];
+    if (this.#unshared.has(chunk)) return chunk;
+    const copy = chunk.slice();
+    this.#chunks[index] = copy;
+    this.#unshared.add(copy);
+    return copy;
   }
 
-  /** Finds the flight by binary search. Returns -1 if no flight has this id. */
-  #indexOf(id: MessageId): number {
+  /** Joins a chunk with the next one if they fit into one. Otherwise a few old flights could each keep a chunk of their own. */
+  #mergeWithNext(index: number): void {
+    if (index < 0 || index + 1 >= this.#chunks.length) return;
+    const [chunk, next] = this.#chunks.slice(index, index + 2) as [Flight[], Flight[]];
+    if (chunk.length + next.length > CHUNK_LENGTH) return;
+    this.#chunkToChange(index).push(...next);
+    this.#chunks.splice(index + 1, 1);
+    this.#unshared.delete(next);
+  }
+
+  /** Returns the index of the only chunk that can hold this id. */
+  #chunkIndexOf(id: MessageId): number {
     let low = 0;
-    let high = this.#flights.length - 1;
-    while (low <= high) {
-      const middle = (low + high) >> 1;
-      const found = (this.#flights[middle] as Flight).id;
-      if (found === id) return middle;
-      if (found < id) low = middle + 1;
+    let high = this.#chunks.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      const first = this.#chunks[middle]?.[0] as Flight;
+      if (first.id <= id) low = middle;
       else high = middle - 1;
     }
-    return -1;
+    return low;
   }
+}
+
+/** Finds the flight by binary search. Returns -1 if no flight has this id. */
+function indexIn(flights: readonly Flight[], id: MessageId): number {
+  let low = 0;
+  let high = flights.length - 1;
+  while (low <= high) {
+    const middle = (low + high) >> 1;
+    const found = (flights[middle] as Flight).id;
+    if (found === id) return middle;
+    if (found < id) low = middle + 1;
+    else high = middle - 1;
+  }
+  return -1;
 }
 
 /** Returns the fraction of its link, from 0 to 1, that a message has covered at `time`. A held or lost message stays where it stopped. */

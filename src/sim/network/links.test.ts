@@ -5,7 +5,7 @@ import type { Command } from '../command.ts';
 import { BYTES, Cost } from '../cost.ts';
 import { EventQueue } from '../loop/event-queue.ts';
 import { finishManualCommand, settledRun } from '../run.testkit.ts';
-import { type ClusterSetup, DEFAULT_SETUP, LIMITS } from '../setup.ts';
+import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
 import { STREAM, stream } from '../streams.ts';
 import { type Pipes, RegionNetwork } from '../variants/region-network.ts';
 import { applyToMessage } from './message-commands.ts';
@@ -164,12 +164,6 @@ describe('link settings', () => {
       return net.share().filter(isHit).length;
     });
     expect(hits).toEqual([0, 1]);
-  });
-
-  test('a full network counts what it cannot take', () => {
-    const { net } = network();
-    for (let i = 0; i < LIMITS.flights + 2; i++) net.send(message('MsgApp', { from: 1, to: 2 }), 0, 1);
-    expect([net.share().length, net.dropped]).toEqual([LIMITS.flights, 2]);
   });
 });
 

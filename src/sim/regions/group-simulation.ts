@@ -1,10 +1,12 @@
 /** The simulation of one group among many on the same machines: members come to be while it runs, and clients are sent here by other groups. */
+
 import type { ClientOp, Letter, NodeInput, NodeOutput } from '#node';
 import { assert, message, type NodeId } from '#raft';
 import type { FrameNumber, VirtualTime } from '../command.ts';
 import type { Frame, FrameEvent, NodeView, Refused } from '../frame.ts';
 import type { QueueItem } from '../loop/event-queue.ts';
 import type { Finding } from '../monitors/monitor.ts';
+import { changeFrame } from '../network/flight-list.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import { isThere } from '../setup.ts';
 import { Simulation } from '../simulation.ts';
@@ -59,7 +61,7 @@ export class GroupSimulation extends Simulation {
     if (findings.length + more.length === 0) return frame;
     const expected = frame.nodes.some(({ faults }) => faults.beyondModel);
     const broken = findings.map((finding) => ({ ...finding, frame: frame.number, expected }));
-    this.frame = { ...frame, facts: [...more, ...frame.facts], violations: [...frame.violations, ...broken] };
+    this.frame = changeFrame(frame, { facts: [...more, ...frame.facts], violations: [...frame.violations, ...broken] });
     return this.frame;
   }
 

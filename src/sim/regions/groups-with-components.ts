@@ -1,8 +1,10 @@
 /** A run of regions with epochs and any combination of components (component.ts). */
+
 import type { NodeOutput } from '#node';
 import type { VirtualTime } from '../command.ts';
 import type { Frame } from '../frame.ts';
 import { hashTogether } from '../loop/frame-hash.ts';
+import { changeFrame } from '../network/flight-list.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { Shared, SimEvent, SimulationOptions } from '../world-types.ts';
 import type { Component, ComponentClass, ComponentHost, ComponentViews } from './component.ts';
@@ -50,14 +52,14 @@ export class GroupsWithComponents extends GroupsWithEpochs {
     else this.settleRound(event, runRound());
     for (const component of this.components) {
       const views = component.afterEvent(event);
-      if (views !== undefined) this.frame = { ...this.frame, ...views };
+      if (views !== undefined) this.frame = changeFrame(this.frame, views);
     }
     return this.frame;
   }
 
   private settleRound({ time, event }: SimEvent, views: ComponentViews): void {
     const { number, hash } = this.frame;
-    this.frame = { ...this.frame, number: number + 1, time, event, facts: [], hash: hashTogether(hash, []), ...views };
+    this.frame = changeFrame(this.frame, { number: number + 1, time, event, facts: [], hash: hashTogether(hash, []), ...views });
   }
 
   /** Adds the components' checks to the monitors. The base constructor calls this, so `components` is read only inside `watch`. */

@@ -91,10 +91,6 @@ export class ManyGroups implements World {
     return this.pipes.cost;
   }
 
-  isFull(): boolean {
-    return this.cost.kept >= LIMITS.keptBytes;
-  }
-
   configOf(node: NodeId): NodeConfig {
     return nodeConfig(this.setup, node);
   }

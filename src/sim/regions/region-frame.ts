@@ -1,6 +1,8 @@
 /** A frame of many groups, as one of them sees it: then every view of one group is a view of that one. */
+
 import type { Frame, FrameEvent } from '../frame.ts';
 import { unborn } from '../loop/machine.ts';
+import { changeFrame, storedFlights, toFrame } from '../network/flight-list.ts';
 
 const NO_FACTS: Frame['facts'] = [];
 
@@ -22,12 +24,12 @@ function isOfMany(frame: Frame): frame is Frame & Together {
 export function seenFrom(own: Frame, together: Together, hash: number, event: FrameEvent = own.event): Frame {
   const { number, time, regions, keys, placement, support } = together;
   const isIts = own.number === number;
-  const seen: Frame = {
+  const seen = toFrame({
     number,
     time,
     event: isIts ? own.event : elsewhere(together, event),
     nodes: own.nodes,
-    flights: own.flights,
+    flights: storedFlights(own),
     links: own.links,
     calls: own.calls,
     facts: isIts ? own.facts : NO_FACTS,
@@ -35,10 +37,10 @@ export function seenFrom(own: Frame, together: Together, hash: number, event: Fr
     hash,
     regions,
     keys,
-  };
+  });
   return placement === undefined && support === undefined
     ? seen
-    : { ...seen, ...(placement && { placement }), ...(support && { support }) };
+    : changeFrame(seen, { ...(placement && { placement }), ...(support && { support }) });
 }
 
 function elsewhere({ number, regions }: Together, otherwise: FrameEvent): FrameEvent {

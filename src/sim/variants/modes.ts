@@ -1,4 +1,5 @@
 /** The two modes that a command can switch on: manual mode, and the client that writes at a steady rate. */
+
 import type { NodeOutput } from '#node';
 import { assert } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
@@ -6,6 +7,7 @@ import type { CommandNote, Frame } from '../frame.ts';
 import type { ClusterState } from '../loop/cluster-state.ts';
 import type { QueueItem } from '../loop/event-queue.ts';
 import { requestInput, timeOfItem } from '../loop/next-event.ts';
+import { changeFrame } from '../network/flight-list.ts';
 import type { SimEvent } from '../world-types.ts';
 import { ManualMode } from './manual-mode.ts';
 import { hasSteadyClient, SteadyClient } from './steady-client.ts';
@@ -66,7 +68,7 @@ export class Modes {
   /** Lets the steady client plan its next write, and returns the frame with the state of both modes. */
   afterFrame(plain: Frame, output: NodeOutput | undefined): Frame {
     const manual = this.#manual.state;
-    const frame = manual === undefined ? plain : { ...plain, manual };
-    return this.#steady === undefined ? frame : { ...frame, steady: this.#steady.settle(frame, output) };
+    const frame = manual === undefined ? plain : changeFrame(plain, { manual });
+    return this.#steady === undefined ? frame : changeFrame(frame, { steady: this.#steady.settle(frame, output) });
   }
 }

@@ -16,7 +16,7 @@ interface Problem {
 
 type Translated = Readonly<Record<Language, string>>;
 type Pitfall = keyof Catalogue['exports']['pitfall'];
-type WarningReason = CommandNote | Pitfall | 'legacy-change' | 'bare-time' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes';
+type WarningReason = CommandNote | Pitfall | 'legacy-change' | 'unstated-options' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes';
 
 interface Diagnosis {
   readonly actual?: Translated;
@@ -61,14 +61,14 @@ export function fileTroubleText(
   return withDiagnosis(text, text.exports.trouble[trouble.code](trouble.found), trouble);
 }
 
-/** Says why a step had no effect or probably means something else, or how an option was read. */
+/** Says why a step had no effect or probably means something else, or which options are missing. */
 export function fileWarningText(text: Catalogue, warning: Diagnosis & { readonly reason: WarningReason }): string {
   return withDiagnosis(text, warningReason(text, warning.reason), warning);
 }
 
 function warningReason({ events, exports, manual }: Catalogue, reason: WarningReason): string {
   if (reason === 'at-limit') return manual.atLimit(LIMITS.deliveries, LIMITS.timerEvents);
-  if (reason === 'bare-time') return exports.bareTime;
+  if (reason === 'unstated-options') return exports.unstatedOptions;
   if (reason === 'versus-no-command') return exports.versusNoCommand;
   if (reason === 'versus-many-nodes') return exports.problem['not-comparable']('many-nodes');
   if (reason === 'legacy-change') return exports.legacyChange;

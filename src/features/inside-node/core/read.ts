@@ -70,7 +70,7 @@ class Reader {
     this.was = was;
     this.now = now;
     // What the network dropped is not inside, and stands last.
-    this.facts = frame.facts.at(-1)?.type === 'MessagesDropped' ? frame.facts.slice(0, -1) : frame.facts;
+    this.facts = frame.facts;
     this.flights = sentBy(frame).filter(({ copyOf }) => copyOf === 0);
     this.made = memory.made;
     this.flushes = memory.flushes;

@@ -13,7 +13,7 @@ const OF_REGIONS = ['two-regions', 'region-split', 'region-first-vote', 'region-
 /** What an event of the frame has that no small step tells. */
 function leftOut(frame: Frame, steps: readonly SmallStep[]): readonly string[] {
   const told = new Set<unknown>(steps.flatMap(({ facts, flights }) => [...facts, ...flights]));
-  const all = [...frame.facts.filter(({ type }) => type !== 'MessagesDropped'), ...sentBy(frame).filter(({ copyOf }) => copyOf === 0)];
+  const all = [...frame.facts, ...sentBy(frame).filter(({ copyOf }) => copyOf === 0)];
   return all.filter((each) => !told.has(each)).map((each) => ('type' in each ? each.type : each.message.type));
 }
 

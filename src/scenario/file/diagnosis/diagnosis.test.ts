@@ -59,13 +59,12 @@ test.each([
 });
 
 test.each([
-  ['let follower2 = 4; crash follower2', '“follower2” is node 2. A name such as “f2”'],
   ['crash follower; restart follower', 'went to node 3. “follower” is chosen again'],
   ['let g = follower', '“f” and “g” are both node 2'],
   ['partition old follower follower | rest', 'both node 2'],
   ['partition old', '“partition old | rest”'],
   ['isolate follower; isolate follower', 'already isolated'],
-  ['expect safe within 5s', '“expect safe for 5s”'],
+  ['crash old; expect no leader within 1s', '“expect no leader for 1s”'],
   ['put x = 1 at old; expect value x = nothing on all', '“expect value x = nothing on all for 1s”'],
   ['expect term 1 for 1s', '“expect term == 1 for 1s”'],
   ['put x = 1 at old; expect committed 1 within 1s', '“expect value x = 1 on leader within 1s”'],

@@ -12,7 +12,7 @@ import { revealTab } from '../../tabs.ts';
 import { waitingMessages } from './step.ts';
 
 /** The notices of a search that cannot go on. Any other says that something has interrupted it. */
-const END_NOTICES = ['not-within', 'quiet', 'recording-end', 'limit-frames', 'limit-kept'];
+const END_NOTICES = ['not-within', 'quiet', 'recording-end', 'limit-frames', 'limit-kept', 'limit-flights'];
 
 export function canSkipToOutcome(session: Session): boolean {
   return hasOutcomes(session.setup()) && !narratedRun(session).hidesOutcomes;

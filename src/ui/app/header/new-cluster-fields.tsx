@@ -1,6 +1,6 @@
 /** The fields of a new cluster. */
 import { type ReactNode, useId } from 'react';
-import { type ClusterSetup, LIMITS, NEW_CLUSTER } from '#sim';
+import { type ClusterSetup, LIMITS, NEW_CLUSTER, programDefaults } from '#sim';
 import { Field } from '../../controls/screens/field.tsx';
 import { useText } from '../../session-context.tsx';
 import styles from './new-cluster-dialog.module.css';
@@ -23,9 +23,9 @@ const ETCD_DEFAULTS = { quotaBytes: 0, compactionRetention: 0, compactionRevisio
 
 /** Returns the timing and the Raft options of etcd 3.6, or else those of a cluster without etcd. */
 function raftDefaults(isEtcd: boolean): Partial<ClusterSetup> {
-  const { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads } = NEW_CLUSTER;
+  const { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads } = { ...NEW_CLUSTER, ...programDefaults({ etcd: isEtcd }) };
   return isEtcd
-    ? { tick: 1_000, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, leaseReads: false }
+    ? { tick: 1_000, electionTick: 1_000, heartbeatTick: 100, preVote, checkQuorum, leaseReads: false }
     : { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads };
 }
 

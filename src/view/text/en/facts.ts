@@ -227,7 +227,6 @@ const MACHINES: Pick<
   | 'ClusterRecovered'
   | 'JobEnded'
   | 'EndpointTried'
-  | 'MessagesDropped'
 > = {
   Crashed: ({ keptOps, lostOps, lostBytes }) =>
     `Crash: of the unsynced writes, ${keptOps} reached the disk and ${lostOps} were lost (${lostBytes} bytes).`,
@@ -277,8 +276,6 @@ const MACHINES: Pick<
       ? `Node ${node} did not respond. The client sends its ${call} to the next endpoint: a read is safe to retry.`
       : `Node ${node} did not respond. The client does not retry its ${call}: it may have been applied.`;
   },
-  MessagesDropped: ({ count }) =>
-    `The network dropped ${count === 1 ? 'its message' : `${count} of its messages`}: too many messages are in flight.`,
 };
 
 export const FACTS_EN: Told = { ...ROLES, ...ELECTIONS, ...REQUESTS, ...REPLICATION, ...LOGS, ...MACHINES };

@@ -147,7 +147,6 @@ const MACHINES = {
       ? `节点 ${node} 没有响应。客户端把 ${call} 发给下一个端点：读请求可以安全重试。`
       : `节点 ${node} 没有响应。客户端不重试 ${call}：它可能已经被应用。`;
   },
-  MessagesDropped: ({ count }) => `传输中的消息太多，网络丢弃了它的 ${count} 条消息。`,
 } satisfies Partial<Facts>;
 
 export const FACTS_ZH: Facts = { ...ELECTIONS, ...REQUESTS, ...REPLICATION, ...MACHINES };

@@ -1,13 +1,17 @@
-/** A graceful stop and a refused certificate have the same results on real etcd members and in the simulation. */
+/** A graceful stop, an isolated leader and a refused certificate have the same results on real etcd members and in the simulation. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { programDefaults } from '#sim';
 import { startedLab } from '../conformance/lab.testkit.ts';
 import { eventually, RealMember, skipsRealEtcd, temporaryFolder } from './real-etcd.testkit.ts';
 
 const NODES = [1, 2, 3];
 const FLAGS = ['--logger=zap', '--pre-vote=true', '--election-timeout=2000', '--unsafe-no-fsync'];
 const ERRORS = ['client certificate authentication failed', 'remote error: tls: bad certificate'];
+
+/** The options that a new etcd cluster gets. */
+const DEFAULTS = { faithful: undefined, preVote: false, checkQuorum: false, ...programDefaults({ etcd: true }) };
 
 const loggedBy = (lab, node) => JSON.stringify(lab.run.frames.flatMap(({ event, logged = [] }) => (event.node === node ? logged : [])));
 
@@ -40,13 +44,33 @@ test.skipIf(skipsRealEtcd)('a stopped leader has a successor in the next term be
     others.map(({ log }) => log),
   );
 
-  const lab = startedLab({ faithful: true });
+  const lab = startedLab(DEFAULTS);
   const simulatedStatus = (node) => ({ leads: lab.leader === node, term: lab.node(node).term });
   const simulatedBefore = simulatedStatus(1);
   lab.ok(1, 'pkill etcd');
   const logs = [2, 3].map((node) => loggedBy(lab, node));
   expect(succession(simulatedBefore, [2, 3].map(simulatedStatus), logs)).toEqual(real);
   expect(real).toEqual({ leaders: 1, termsPassed: [1, 1], timeoutNows: 1 });
+});
+
+test.skipIf(skipsRealEtcd)('a leader that hears from nobody steps down, and does not raise its term', { timeout: 200_000 }, async () => {
+  const members = await Promise.all(NODES.map((node) => RealMember.create(`n${node}`)));
+  await Promise.all(members.map((member) => member.start(FLAGS, members)));
+  const statuses = await Promise.all(members.map(statusOf));
+  const leader = members[statuses.findIndex(({ leads }) => leads)];
+  const before = await statusOf(leader);
+  // To the leader, suspended peers look like a cut network.
+  for (const member of members) if (member !== leader) member.signal('SIGSTOP');
+  await eventually('the old leader asks for pre-votes', () => /stepped down to follower.*became pre-candidate/s.test(leader.log));
+  const after = await statusOf(leader);
+  const real = { leads: after.leads, termsPassed: after.term - before.term };
+
+  const lab = startedLab(DEFAULTS);
+  const { term } = lab.node(1);
+  lab.act({ type: 'partition', groups: [[1], [2, 3]] });
+  lab.elapse(10_000);
+  expect({ leads: lab.node(1).state === 'StateLeader', termsPassed: lab.node(1).term - term }).toEqual(real);
+  expect(real).toEqual({ leads: false, termsPassed: 0 });
 });
 
 /** Creates an authority, and for each member a certificate with its name. Returns a function that gives a member's TLS flags. */

@@ -16,6 +16,9 @@ export const FIRST_STAGE_WITH_CRASHES = 4;
 /** The most events of one run, not counting timers, the requests that they send and the replies to those. */
 const BUSY_LIMIT = 60_000;
 
+/** The most messages in flight. A program that sends more has its messages multiply, and every further step would be slow. */
+const FLOOD_LIMIT = 5_000;
+
 /** The most events of a run in which only safety matters, so that endless messages cannot hold up the search. */
 const SAFETY_RUN_LIMIT = 4_000;
 
@@ -183,7 +186,13 @@ export class Trial {
     }
     const [violation] = frame.violations;
     if (violation !== undefined) this.fail({ ...finding('violation', number, frame.event.node), field: violation.property }, number);
-    else if (number - this.timedEvents >= BUSY_LIMIT) this.fail(finding('too-busy', 300), 300);
+    else if (number - this.timedEvents >= BUSY_LIMIT || frame.flights.length >= FLOOD_LIMIT) this.#endAsTooBusy();
+  }
+
+  #endAsTooBusy(): void {
+    if (this.isSafetyOnly) this.limit = this.head.number;
+    const shown = Math.min(300, this.head.number);
+    this.fail(finding('too-busy', shown), shown);
   }
 
   #judge(frame: Frame): void {

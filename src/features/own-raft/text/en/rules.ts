@@ -125,7 +125,7 @@ export const OUTCOMES_EN: OutcomeTexts = {
   'unsteady-under-load': ({ node }) =>
     `Under steady writes, node ${node} ended a term whose leader was healthy and connected. Commands must not put off the leader’s next AppendEntries.`,
   'too-busy': () =>
-    'One run needed more than 60,000 steps that no timer accounts for. Look for messages that answer each other without end.',
+    'One run needed more than 60,000 steps that no timer accounts for, or had 5,000 messages in flight. Look for messages that answer each other without end.',
   'not-deterministic': ({ node }) =>
     `Node ${node} answered differently when the same run was repeated. A program must not use a clock, random numbers, the order of a hash map, or state that outlives a start.`,
   'not-linearizable': () => 'The answers that clients received are not linearizable.',

@@ -82,7 +82,7 @@ export const OUTCOMES_ZH: OutcomeTexts = {
   'not-compacted': ({ node }) => `节点 ${node} 在五次 onSnapshot 调用中都没有缩短日志。请设置 snapshot，并丢弃它涵盖的条目。`,
   'unsteady-under-load': ({ node }) =>
     `在持续写入时，节点 ${node} 结束了一个领导者正常且连通的任期。命令不得推迟领导者的下一次 AppendEntries。`,
-  'too-busy': () => '一次运行中与计时器无关的步骤超过了 60,000 步。请检查是否有消息无休止地相互触发。',
+  'too-busy': () => '一次运行中与计时器无关的步骤超过了 60,000 步，或者同时有 5,000 条消息在传输。请检查是否有消息无休止地相互触发。',
   'not-deterministic': ({ node }) =>
     `重复同一次运行时，节点 ${node} 给出了不同的回答。程序不得使用时钟、随机数、哈希表的遍历顺序或在重启后仍然存在的状态。`,
   'not-linearizable': () => '客户端收到的回答不满足线性一致性。',

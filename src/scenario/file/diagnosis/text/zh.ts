@@ -16,6 +16,8 @@ const ROLES: Readonly<Record<Role, string>> = {
   stopped: '已停止',
 };
 
+const FOLLOWER_PREFIX = '凡是以“follower”开头的词都表示第一个跟随者。';
+
 export const DIAGNOSIS_ZH: DiagnosisWords = {
   clauses: (clauses) => clauses.join('；'),
   at: (time, found) => `在 ${time} 时，${found}。`,
@@ -58,8 +60,16 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
   agreeFirst: '领导者可能还在等待较早的响应。请在写入之前（如有“manual on”，也在它之前）写“when agreed: wait”。',
   useAfter: (now, line) => `运行已经到了 ${now}。要从上一步开始计时，请写“${line}”。`,
 
-  misread: (word, id, name) => `这里的“${word}”${id === 0 ? '不对应任何节点' : `是节点 ${id}`}。可以用“let”定义“${name}”这样的名称。`,
-  onlyOne: (id) => `这里的“followers”只是节点 ${id}。请为每个跟随者各写一步。`,
+  misread: (word, id) => `这里的“${word}”${id === 0 ? '不对应任何节点' : `是节点 ${id}`}。`,
+  renameFollower: (word, name, line) => `${FOLLOWER_PREFIX}请在“let”步骤中把“${word}”改名为“${name}”，并写“${line}”。`,
+  numberFollower: (line) => `${FOLLOWER_PREFIX}请写“${line}”。`,
+  nameEachFollower: (first, second) => `${FOLLOWER_PREFIX}请逐个写出跟随者，例如“${first}”和“${second}”。`,
+  safeAtOnce: (line) => `运行此刻已经是安全的，因此这一步不会推进时间，也不会检查之后的情况。请写“${line}”。`,
+  missingUnit: (asMicros, asMillis) =>
+    `没有单位的时间表示微秒。${asMillis === undefined ? '' : `要表示毫秒，请写“${asMillis}”。`}要保留此次运行，请写“${asMicros}”。`,
+  stateOptions: (lines) =>
+    `要得到真实的行为，请在“cluster”下添加${lines.map((line) => `“${line}”`).join('、')}。要保留此次运行，请把“on”写成“off”。`,
+
   target: (id) => `这条命令发给了节点 ${id}。`,
   sentences: (sentences) => sentences.join(''),
   bothAre: (first, second, id) => `这里的“${first}”和“${second}”都是节点 ${id}。`,
