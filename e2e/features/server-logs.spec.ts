@@ -85,6 +85,26 @@ test('a reload, Back and Forward restore the names and the lines, and the labora
   await expect(report.getByText(CAUSE.replaceAll(/\bm(\d)/g, 'log-$1'))).toBeVisible();
 });
 
+test('a visit to any screen deletes the expired copies of opened files', async ({ page }) => {
+  const countCopies = () =>
+    page.evaluate(async () => {
+      const resultOf = (request) =>
+        new Promise<IDBDatabase>((resolve) => request.addEventListener('success', () => resolve(request.result)));
+      const database = await resultOf(indexedDB.open('flotilla-opened-files'));
+      const count = await resultOf(database.transaction('files').objectStore('files').count());
+      database.close();
+      return count;
+    });
+  await new ClusterPage(page).open();
+  await letAllFall(page, FILES);
+  await expect(page).toHaveURL(/files=.*server-logs=/);
+  await expect.poll(countCopies).toBe(1);
+  await page.goto('about:blank');
+  await page.clock.setFixedTime(Date.now() + 25 * 3_600_000);
+  await new ClusterPage(page).open('#leader-crash');
+  await expect.poll(countCopies).toBe(0);
+});
+
 test('files that are dropped on the drop zone are analysed', async ({ page }) => {
   await page.goto('./#log-analysis');
   const zone = page.locator('section[data-over]');

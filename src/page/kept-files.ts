@@ -3,6 +3,7 @@
  * random id. Nothing here rejects: without a copy, a screen falls back to what its address holds.
  */
 import { type IDBPDatabase, openDB } from 'idb';
+import { KEPT_FILES_DATABASE } from './kept-files-database.ts';
 
 /** The route parameter that holds the id. */
 export const FILES_PARAMETER = 'files';
@@ -10,8 +11,6 @@ export const FILES_PARAMETER = 'files';
 /** The size of one set of files, the number of sets, and their age in milliseconds. */
 export const KEPT_FILES_LIMITS = { bytes: 256 * 1_048_576, sets: 5, age: 24 * 3_600_000 } as const;
 
-/** Names that begin with `flotilla/` belong to the nodes' disks, and are deleted with their tab. */
-const DATABASE = 'flotilla-opened-files';
 const STORE = 'files';
 
 /** The part of a `Source` of the input layer that is used here. */
@@ -63,6 +62,10 @@ export async function deleteKeptFiles(): Promise<void> {
   await withDatabase((database) => database.clear(STORE));
 }
 
+export async function deleteExpiredFiles(): Promise<void> {
+  await withDatabase(deleteExpired);
+}
+
 async function deleteExpired(database: IDBPDatabase): Promise<void> {
   const ids = (await database.getAllKeys(STORE)).map(String);
   for (const id of expiredIds(ids, Date.now())) await database.delete(STORE, id);
@@ -71,7 +74,7 @@ async function deleteExpired(database: IDBPDatabase): Promise<void> {
 async function withDatabase<Result>(task: (database: IDBPDatabase) => Promise<Result>): Promise<Result | undefined> {
   let database: IDBPDatabase | undefined;
   try {
-    database = await openDB(DATABASE, 1, { upgrade: (created) => void created.createObjectStore(STORE) });
+    database = await openDB(KEPT_FILES_DATABASE, 1, { upgrade: (created) => void created.createObjectStore(STORE) });
     return await task(database);
   } catch {
     return undefined;
