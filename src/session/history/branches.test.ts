@@ -143,3 +143,44 @@ test('a replaced command is kept with its frames, also after Undo and Redo', asy
     firstReplaced: { command: { type: 'crash', node: 1 }, frame: { number: 61 }, previous: { number: 60 } },
   });
 });
+
+const actsOf = (session) => session.branches().map(({ revision }) => revision.scenario.acts);
+
+test('a reload brings back every listed branch, and the next command keeps them', async () => {
+  const storage = memoryStorage();
+  const { session, hide, address } = await openDesk({ storage, fragment: '#calm-election?step=80' });
+  for (let write = 0; write < 30; write += 1) {
+    await session.act({ type: 'request', node: 1, op: { type: 'put', key: 'x', value: `${write}` } });
+    if (write % 2 === 0) await session.undo();
+    else session.seek(session.store.getState().cursor - 2);
+  }
+  await session.act({ type: 'crash', node: 1 });
+  await session.settled();
+  hide();
+  const reloaded = (await openDesk({ storage, fragment: address.read() })).session;
+  const listed = actsOf(session);
+  expect(listed.length).toBeGreaterThanOrEqual(30);
+  expect(actsOf(reloaded)).toEqual(listed);
+  await reloaded.act({ type: 'crash', node: 2 });
+  expect(actsOf(reloaded)).toEqual(listed);
+});
+
+test('a branch outlasts the undo step that it was', async () => {
+  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  await session.act({ type: 'crash', node: 1 });
+  const listed = actsOf(session);
+  for (let command = 0; command < 210; command += 1) await session.act({ type: 'heal-all' });
+  expect([listed.length, actsOf(session)]).toEqual([1, listed]);
+});
+
+test('a branch among several undone steps stays when something else is done', async () => {
+  const { session } = await openDesk({ fragment: '#calm-election?step=80' });
+  await session.act({ type: 'crash', node: 1 });
+  session.seek(80);
+  await session.act({ type: 'crash', node: 2 });
+  await session.undo();
+  await session.undo();
+  await session.act({ type: 'crash', node: 3 });
+  const crashed = session.branches().flatMap(({ acts }) => acts.map(({ command }) => command.node));
+  expect(crashed).toEqual(expect.arrayContaining([1, 2]));
+});

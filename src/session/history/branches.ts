@@ -5,7 +5,7 @@
 import type { Act } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { lastCommonFrame } from '../run/acts.ts';
-import type { Revision, Revisions } from './revisions.ts';
+import { endOf, partsFrom, type Revision, type Revisions } from './revisions.ts';
 
 export interface Branch {
   readonly revision: Revision;
@@ -20,26 +20,42 @@ export interface Branch {
 /** Latest first. */
 export function branchesOf(revisions: Revisions, current: Revision): readonly Branch[] {
   const { past, future, lost } = revisions;
-  const ends: Revision[] = [];
+  const branches = new Set<Branch>();
+  // One branch can be on the way to another only if both part from the present run at the same frame.
+  const siblingsAt = new Map<FrameNumber, readonly Branch[]>();
   for (const revision of [...future, ...past.toReversed(), ...lost.toReversed()]) {
     const common = lastCommonFrame(revision.scenario, current.scenario);
-    if (common < 0 || common >= endOf(revision) || ends.some((end) => isOnTheWay(revision, end))) continue;
-    ends.push(revision);
+    if (common < 0 || common >= endOf(revision)) continue;
+    const siblings = siblingsAt.get(common) ?? [];
+    if (siblings.some((sibling) => isOnTheWay(revision, sibling.revision))) continue;
+    for (const sibling of siblings) if (isOnTheWay(sibling.revision, revision)) branches.delete(sibling);
+    const branch = branchOf(revision, common);
+    branches.add(branch);
+    siblingsAt.set(common, [...siblings, branch]);
   }
-  return ends.filter((end) => !ends.some((other) => other !== end && isOnTheWay(end, other))).map((end) => branchOf(end, current));
+  return [...branches];
 }
+
+/** The results of `isOnTheWay`. Every command asks again about the same pairs. */
+const knownPairs = new WeakMap<Revision, WeakMap<Revision, boolean>>();
 
 /** Whoever plays `end` comes by everything of `revision`. */
 export function isOnTheWay(revision: Revision, end: Revision): boolean {
-  return Math.min(lastCommonFrame(revision.scenario, end.scenario), endOf(end)) >= endOf(revision);
+  if (endOf(end) < endOf(revision)) return false;
+  let known = knownPairs.get(revision);
+  if (known === undefined) {
+    known = new WeakMap();
+    knownPairs.set(revision, known);
+  }
+  let result = known.get(end);
+  if (result === undefined) {
+    result = !partsFrom(revision, end);
+    known.set(end, result);
+  }
+  return result;
 }
 
-/** A revision's bookmarks can lie beyond the steps that have been played. */
-function endOf({ head, bookmarks }: Revision): FrameNumber {
-  return Math.max(head, bookmarks.at(-1)?.frame ?? 0);
-}
-
-function branchOf(revision: Revision, current: Revision): Branch {
-  const parted = Math.min(lastCommonFrame(revision.scenario, current.scenario), revision.head);
+function branchOf(revision: Revision, common: FrameNumber): Branch {
+  const parted = Math.min(common, revision.head);
   return { revision, parted, acts: revision.scenario.acts.filter((act) => act.after >= parted), length: endOf(revision) - parted };
 }

@@ -58,9 +58,18 @@ export function keptRun(fragment: string, runs: RunStore | undefined): { readonl
   return name === undefined || link === '' ? undefined : { name, link };
 }
 
+/** Every command saves all branches again, and most of them have not changed. */
+const endLinks = new WeakMap<LinkContent, Promise<string>>();
+
+function encodeEnd(end: LinkContent, presets: PresetLookup): Promise<string> {
+  const link = endLinks.get(end) ?? encodeLink(end, presets);
+  endLinks.set(end, link);
+  return link;
+}
+
 /** The links of other futures, in their order, as many as there is room for. */
 export async function encodeEnds(ends: readonly LinkContent[], presets: PresetLookup): Promise<readonly string[]> {
-  const links = await Promise.all(ends.map((end) => encodeLink(end, presets)));
+  const links = await Promise.all(ends.map((end) => encodeEnd(end, presets)));
   let room = ENDS_ROOM;
   return links.filter(({ length }) => {
     if (length > room) return false;

@@ -101,7 +101,9 @@ export class Links {
   #load(runs: readonly PresetRun[]): Promise<LoadedCodec> {
     return fetchCode(async () => {
       const codec = await importCodec();
-      const loaded = await Promise.all(runs.map(({ name, seed }) => loadPreset(name, seed)));
+      // The branches of a run all name the same preset.
+      const distinct = [...new Map(runs.map((run) => [`${run.name} ${run.seed}`, run])).values()];
+      const loaded = await Promise.all(distinct.map(({ name, seed }) => loadPreset(name, seed)));
       const sources = loaded.filter((source) => source !== undefined);
       const needed = await Promise.all(sources.map((source) => codec.loadRunOptions(source.head(), this.#loadProgram)));
       const programs = needed.flatMap(({ program }) => program ?? []);
