@@ -232,6 +232,20 @@ test('an unfinished attempt outlives a round and its tab, and both return to the
   await expectCommands(other.area, 0);
 });
 
+test('an attempt whose page is closed during playback reopens after its last command', async ({ page, context }) => {
+  const first = await playerOf(page, '20-two-nodes-down');
+  for (const node of [4, 5, 3]) await first.node(node, 'Crash');
+  const before = await first.cluster.frame();
+  await first.press('Write');
+  await expect.poll(() => first.cluster.frame()).toBeGreaterThan(before + 3);
+  await expect(transport(page).pause).toBeVisible();
+  await page.close();
+
+  const second = await playerOf(await context.newPage(), '20-two-nodes-down');
+  await second.node(3, 'Restart');
+  await expectCommands(second.area, 5);
+});
+
 test('a challenge offers no command while it is loading', async ({ page }) => {
   const release = await holdRequests(page, /\/lesson-[0-9a-f]{8}\.js$/);
   await page.goto('./#?lesson=challenges/22-commit-by-hand');
