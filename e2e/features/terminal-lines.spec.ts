@@ -9,3 +9,26 @@ test('in Present, output that scrolls shows only whole lines', async ({ page }) 
   await expect.poll(() => output.evaluate((box) => box.scrollHeight > box.clientHeight)).toBe(true);
   await expect.poll(async () => (await output.evaluate(lines)) % 1).toBe(0);
 });
+
+test('a half-typed line outlasts a look at earlier commands, and a pasted command replaces the selection', async ({ page }) => {
+  await page.goto('./#etcd-put');
+  const input = page.getByRole('textbox', { name: /^Command on n/ });
+  await input.fill('etcdctl put a 1');
+  await input.press('Enter');
+  await expect(page.getByRole('log').filter({ hasText: 'etcdctl put a 1' })).toBeVisible();
+  await input.fill('etcdctl del b');
+  await input.press('ArrowUp');
+  await expect(input).toHaveValue('etcdctl put a 1');
+  await input.press('ArrowDown');
+  await expect(input).toHaveValue('etcdctl del b');
+
+  await input.fill('date; ls; date');
+  await input.evaluate((field: HTMLTextAreaElement) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '$ etcdctl get a');
+    field.setSelectionRange(6, 8);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  });
+  await input.pressSequentially('b');
+  await expect(input).toHaveValue('date; etcdctl get ab; date');
+});
