@@ -24,12 +24,14 @@ export function termSummary(frame: Frame, term: Term, tape: readonly TapePiece[]
       .filter((entry) => entry.term === term)
       .map((entry) => entry.index),
   );
+  // A restored etcd cluster repeats the terms of the one before it.
+  const cluster = inside[0]?.cluster ?? tape.findLast((piece) => piece.term === term && piece.from <= frame.number)?.cluster;
   return {
     term,
     nodes: inside.map((node) => node.id),
     leader: inside.find((node) => node.state === 'StateLeader')?.id ?? 0,
     votes: inside.filter((node) => node.vote !== 0).map((node) => ({ from: node.id, to: node.vote })),
     entries: indexes.length === 0 ? undefined : { from: Math.min(...indexes), to: Math.max(...indexes) },
-    began: tape.find((piece) => piece.term === term)?.from,
+    began: tape.find((piece) => piece.term === term && piece.cluster === cluster)?.from,
   };
 }

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { playedPreset } from '#testkit/scenario/played-preset';
 import { settledRun } from '#testkit/sim/run';
 import { presetRun } from '../step/presets.testkit.ts';
 import { EN } from '../text/en.ts';
-import { bandWordings, labelChanges, termBands } from './bands.ts';
+import { bandWordings, gapBefore, labelChanges, termBands } from './bands.ts';
 import { extendRunIndex } from './run-index.ts';
 import { extendTape } from './timeline.ts';
 
@@ -115,4 +116,28 @@ test('a leader’s band lasts until it steps down, although a cut-off follower h
   const wins = run.moments().flatMap(({ type, parts }) => (type === 'win' ? parts : []));
   const [band] = termBands({ tape: frames.reduce(extendTape, []), wins }, last);
   expect([band.lastTerm, band.to, band.led.at(-1).to]).toEqual([1, 201, 201]);
+});
+
+function indexOfPreset(id) {
+  const { run, last } = presetRun(id);
+  return extendRunIndex(undefined, (number) => run.frame(number), last, playedPreset(id).scenario.cluster);
+}
+
+test('a restored cluster’s terms have their own bands, and only its win follows the outage', () => {
+  const index = indexOfPreset('etcd-restore');
+  const won = termBands(index, index.last.number).filter(({ wins }) => wins.length > 0);
+  expect(won.map(({ cluster, lastTerm, wins }) => [cluster, lastTerm, wins.length])).toEqual([
+    [1, 2, 1],
+    [2, 2, 1],
+  ]);
+  expect(won.map((band) => gapBefore(band, index.gaps))).toEqual([undefined, expect.any(Number)]);
+});
+
+test('a stopped member with old data does not hide the terms of the new cluster', () => {
+  const old = { id: 1, cluster: 1, term: 9, health: 'up', state: 'StateLeader' };
+  const restored = { id: 2, cluster: 2, term: 2, health: 'up', state: 'StateLeader' };
+  const stopped = (node) => ({ ...node, health: 'stopped' });
+  const frames = [[old], [stopped(old)], [stopped(old), restored], [stopped(old), stopped(restored)]];
+  const tape = frames.map((nodes, number) => ({ number, nodes })).reduce(extendTape, []);
+  expect(tape.map(({ cluster, term, leader }) => `${cluster} ${term} ${leader}`)).toEqual(['1 9 1', '1 9 0', '2 2 2', '2 2 0']);
 });
