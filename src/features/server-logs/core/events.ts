@@ -1,6 +1,6 @@
 /** The sequence of events in a report. */
 import { type Finding, livesOf, rangeAt } from './diagnose/finding.ts';
-import { type Fact, type Place, placeOf } from './facts.ts';
+import { type Fact, isMemoryKill, type Place, placeOf } from './facts.ts';
 import { learnersOf } from './learners.ts';
 import { type Ending, isExit, isStart, type TimeRange } from './lives.ts';
 import type { Member } from './members.ts';
@@ -26,7 +26,7 @@ export type ReportedEvent =
   | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
   | (Happened & Duration & { readonly type: 'no-leader' | 'saw-no-leader' })
   /** `exited`: the process said nothing, but the service manager, the kernel or a shell reports its end. */
-  | (Happened & { readonly type: 'ended'; readonly how: Ending | 'exited' })
+  | (Happened & { readonly type: 'ended'; readonly how: Ending | 'exited'; readonly isOutOfMemory?: boolean })
   | (Happened & { readonly type: 'started' | 'learner-added' | 'promoted' })
   /** `isCutOff`: it had not heard from a majority. */
   | (Happened & { readonly type: 'stepped-down'; readonly isCutOff: boolean })
@@ -62,7 +62,15 @@ export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readon
       ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', ...happened(from, member, facts[0]) } as const] : []),
       ...(to === undefined || how === undefined
         ? []
-        : [{ type: 'ended', ...happened(to, member, proof[0]), range, how: proof.some(isExit) ? 'exited' : how } as const]),
+        : [
+            {
+              type: 'ended',
+              ...happened(to, member, proof[0]),
+              range,
+              how: proof.some(isExit) ? 'exited' : how,
+              ...(proof.some(isMemoryKill) && { isOutOfMemory: true }),
+            } as const,
+          ]),
     ]),
   );
   const outages = findings.flatMap(({ outage, members: [leader] }): readonly ReportedEvent[] =>

@@ -58,6 +58,6 @@ export const SHAPES = {
   unresolved: {},
   inconsistent: { peer: 'id' },
   disarmed: { alarm: ['NOSPACE', 'CORRUPT'] },
-  warning: { took: 'number', isRead: 'flag', sideEffect: ['closing', 'refused', 'bootstrapped', 'removed', 'late', 'alarm'] },
-  exited: {},
+  warning: { took: 'number', isRead: 'flag', sideEffect: ['closing', 'refused', 'bootstrapped', 'removed', 'late', 'alarm', 'other-kill'] },
+  exited: { isOutOfMemory: 'flag' },
 } satisfies Shapes;

@@ -160,6 +160,9 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     wouldTell: memberNames(text, wouldTell),
   };
   const says = capitalized(text, wording?.says(values) ?? code);
+  const kills = (finding.memoryKills ?? []).map(({ member, at }) =>
+    text.serverLogs.memoryKill(memberName(text, member), at === from ? '' : clock(at)),
+  );
   const checks = finding.isOver ? words.over : typeof wording?.advice === 'function' ? wording.advice(values) : wording?.advice;
   const section = finding.isOver || variant !== undefined ? undefined : SECTIONS[code];
   const steps = [...(checks?.split('\n') ?? []), ...(section === undefined ? [] : [repair.copyFirst])];
@@ -173,7 +176,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
   const certainty = code === 'unstable-leadership' ? 'unknown' : finding.certainty;
   const basis = sentences([words[certainty](values.wouldTell, wouldTell.length), ...(explained === 0 ? [] : [words.explains(explained)])]);
   return {
-    says: certainty === 'likely' ? words.prefixed(says) : says,
+    says: sentences([certainty === 'likely' ? words.prefixed(says) : says, ...kills]),
     advice: steps.length === 0 ? undefined : sentences(steps),
     steps,
     links,
@@ -219,7 +222,7 @@ function plainEventText(text: IncidentText, event: ReportedEvent): string {
     case 'promoted':
       return words[event.type](event.member);
     case 'ended':
-      return words.ended[event.how](event.member);
+      return words.ended[event.isOutOfMemory ? 'outOfMemory' : event.how](event.member);
   }
 }
 

@@ -1,5 +1,5 @@
 /** Why it happened: every diagnosis that the lines support, the main one first. */
-import { UNTIMED } from '../facts.ts';
+import { isMemoryKill, UNTIMED } from '../facts.ts';
 import { largest } from '../lists.ts';
 import { DATABASE_DAMAGE, DISK_FAILURE, WAL_DAMAGE } from '../read/values.ts';
 import type { ObservedRun } from '../run.ts';
@@ -9,7 +9,7 @@ import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
 import { dataInconsistent } from './data-inconsistent.ts';
 import { diskStalled } from './disk-stalled.ts';
-import { type Code, type Diagnosed, type Finding, rangeAt, unseenAt } from './finding.ts';
+import { type Code, type Diagnosed, type Finding, livesOf, rangeAt, unseenAt } from './finding.ts';
 import { halfOpenLink } from './half-open-link.ts';
 import { healthyStart } from './healthy-start.ts';
 import { statusOf } from './lasting.ts';
@@ -89,6 +89,20 @@ function isAtEnd({ members }: ObservedRun, { from, to }: Pick<Finding, 'from' | 
 /** The times of a lab count from the beginning of its test. */
 const isLab = ({ end }: ObservedRun): boolean => end < DAY;
 
+/** Names the kills for lack of memory among the ends that a finding is about, and puts their lines first in its proof. */
+function withMemoryKills(run: ObservedRun, { members, proof }: Diagnosed): Pick<Finding, 'memoryKills' | 'proof'> | undefined {
+  const lines = new Set(proof.filter(isMemoryKill));
+  const kills = members.flatMap((member) => {
+    const life = livesOf(run, member).find((each) => each.proof.some((fact) => lines.has(fact)));
+    return life?.to === undefined ? [] : [{ member: member.label, at: life.to, line: life.proof.slice(0, 1) }];
+  });
+  if (kills.length === 0) return undefined;
+  return {
+    memoryKills: kills.map(({ member, at }) => ({ member, at })),
+    proof: [...new Set([...kills.flatMap(({ line }) => line), ...proof])],
+  };
+}
+
 function completed(run: ObservedRun, code: Code, { isLikely, onset, leaderOnsets = [], ...finding }: Diagnosed): Finding {
   const { from, members, proof } = finding;
   const [first] = members;
@@ -108,6 +122,7 @@ function completed(run: ObservedRun, code: Code, { isLikely, onset, leaderOnsets
     // The election timeout of a lab is unknown.
     ...(onset !== undefined && !isLab(run) && { onset }),
     ...(leaderOnsets.length > 0 && !isLab(run) && { leaderOnsets }),
+    ...(ENDS.has(code) && withMemoryKills(run, finding)),
     ...(range && { range }),
     ...(isEndUndated && { isEndUndated }),
     ...(wouldTell.length > 0 && { wouldTell }),

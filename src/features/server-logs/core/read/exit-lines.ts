@@ -2,8 +2,11 @@
 
 /** The process that a line reports as ended, as far as the line identifies it. */
 export type Exit =
-  /** A unit of systemd, or a program that the kernel has killed. It may be etcd or anything else on the host. */
-  | { readonly of: 'program'; readonly name: string; readonly pid?: number | undefined }
+  /**
+   * A unit of systemd, or a program that the kernel has killed. It may be etcd or anything else on the host.
+   * `outOfMemory` is the line's text if it says that the process was killed for lack of memory.
+   */
+  | { readonly of: 'program'; readonly name: string; readonly pid?: number | undefined; readonly outOfMemory?: string | undefined }
   /** A container of Docker Compose. One of these names is the prefix of its own lines. */
   | { readonly of: 'container'; readonly names: readonly string[] }
   /** Whichever process has written the lines before this one. */
@@ -28,6 +31,10 @@ const OF_PROGRAM: readonly RegExp[] = [
   /^(?:Stopped|Failed to start) (etcd\d?)(?: server| service| key.value store| - .{1,99})?\.$/i,
 ];
 
+/** systemd's `status=9/KILL` alone does not say who sent the signal, or why. */
+const OOM_RESULT = "Failed with result 'oom-kill'";
+
+/** Only the kernel's out-of-memory killer writes these lines. */
 const OF_KERNEL = /\b(?:Killed|reaped) process (\d{1,9}) \(([\w.-]{1,15})\)/;
 
 const OF_CONTAINER = /^([\w.-]{1,99}) exited with code \d/;
@@ -58,10 +65,10 @@ export function exitIn(message: string): Exit | undefined {
   if (!HINT.test(text)) return undefined;
   for (const pattern of OF_PROGRAM) {
     const name = pattern.exec(text)?.[1];
-    if (name !== undefined) return { of: 'program', name };
+    if (name !== undefined) return { of: 'program', name, outOfMemory: text.includes(OOM_RESULT) ? text : undefined };
   }
   const [, killedPid, killedName] = OF_KERNEL.exec(text) ?? [];
-  if (killedName !== undefined) return { of: 'program', name: killedName, pid: Number(killedPid) };
+  if (killedName !== undefined) return { of: 'program', name: killedName, pid: Number(killedPid), outOfMemory: text };
   const container = OF_CONTAINER.exec(text)?.[1];
   if (container !== undefined) return { of: 'container', names: [container, ...(OF_COMPOSE_1.exec(container)?.slice(1) ?? [])] };
   if (OF_FOREGROUND.test(text)) return { of: 'foreground' };

@@ -5,14 +5,14 @@ import { FULL, type Said, TOO_LARGE, type Told } from '../en/findings.ts';
 export const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
 const times = (count: number) => (count > 1 ? `以这种方式失去领导者共 ${count} 次。` : '');
 const noWrites = (outage: string): string => after('约有 ', outage, ' 或更长时间无法提交写入。');
-const whyItEnded = ({ reason, wouldTell }: Told) =>
-  wouldTell !== ''
-    ? '检查是否因内存不足被终止，或主机重启。'
-    : reason === undefined
-      ? '该进程结束前没有记录原因：检查是否因内存不足被终止，或主机重启。'
-      : reason === ''
-        ? '它的最后一行日志说明了原因。'
-        : `它的日志最后写道：${reason}`;
+const CHECK_MEMORY = '将 etcd 的内存用量与其 unit 或容器的内存上限、以及主机的可用内存作比较。';
+
+function whyItEnded({ reason, wouldTell, memoryKills }: Told): string {
+  if (memoryKills !== undefined) return reason ? `${CHECK_MEMORY}\n另一次结束时，它的日志写道：${reason}` : CHECK_MEMORY;
+  if (wouldTell !== '') return '检查是否因内存不足被终止，或主机重启。';
+  if (reason === undefined) return '该进程结束前没有记录原因：检查是否因内存不足被终止，或主机重启。';
+  return reason === '' ? '它的最后一行日志说明了原因。' : `它的日志最后写道：${reason}`;
+}
 
 const TLS_PROBLEMS: Readonly<Record<TlsProblem, readonly [cause: string, advice: string]>> = {
   expired: ['证书已过期或尚未生效', '检查证书的有效期和各主机的时钟，并更新已过期的证书。'],
