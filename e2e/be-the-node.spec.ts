@@ -79,6 +79,7 @@ test('a decision in homework keeps its first answer after a reload', async ({ pa
   await pick(page, /^Be the node: a leader/);
   await page.goto(await draftLink(page));
   await page.getByRole('textbox', { name: 'Student id' }).fill('1001');
+  await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
   await button(page, 'Begin').click();
   await button(page, 'Practise first').click();
   await button(page.getByRole('region', { name: 'Practice decision' }), 'Reply success').click();

@@ -36,6 +36,7 @@ for (const [width, height] of sampleOf(SIZES, 2)) {
       await page.goto('./#teach');
       await teach(homework(page)).tryAsStudent.click();
       await page.getByRole('textbox', { name: 'Student id' }).fill('7');
+      await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
       await page.keyboard.press('Enter');
       const start = button(page.getByRole('region', { name: 'Overwrite an entry' }), 'Start');
       await start.press('Enter');

@@ -136,6 +136,7 @@ for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, re
 test('an item of an assignment survives a reload, and Back returns to the assignment', async ({ page }) => {
   await page.goto(`./${LINKS.homework}`);
   await page.getByRole('textbox', { name: 'Student id' }).fill('s1');
+  await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
   await click(page, 'Begin');
   await learn(page).start.nth(1).click();
   await expectOnly(page, 'item', 'the item');

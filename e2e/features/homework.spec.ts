@@ -120,6 +120,8 @@ test('an unfinished graded challenge survives the way back and a reload, and its
   await expect(region(page, 'Items').getByRole('listitem')).toHaveCount(1);
   await page.goto(await draftLink(page));
   await page.getByRole('textbox', { name: 'Student id' }).fill('7');
+  await expect(button(page, 'Begin')).toBeDisabled();
+  await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
   await button(page, 'Begin').click();
   await learn(page).start.click();
   await expectCommands(lessonArea(page), 0);

@@ -13,6 +13,7 @@ async function beginHomework(page: Page): Promise<void> {
   await page.goto('./#teach');
   await teach(page).tryAsStudent.first().click();
   await page.getByRole('textbox', { name: 'Student id' }).fill('7');
+  await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
   await page.keyboard.press('Enter');
 }
 

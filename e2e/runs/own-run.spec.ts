@@ -45,6 +45,7 @@ const VISITS: Record<string, (cluster: ClusterPage, own: string) => Promise<void
     await header(page).teach.click();
     await teach(page).tryAsStudent.first().click();
     await page.getByRole('textbox', { name: 'Student id' }).fill('7');
+    await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
     await page.keyboard.press('Enter');
     await page.getByRole('region', { name: 'Overwrite an entry' }).getByRole('button', { name: 'Start' }).click();
     await otherRun(cluster, own);

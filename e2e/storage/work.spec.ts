@@ -60,6 +60,7 @@ for (const follows of [true, false]) {
       const address = await draftLink(page);
       const first = await openTab(context, address, follows);
       await first.getByRole('textbox', { name: 'Student id' }).fill('s1');
+      await first.getByRole('textbox', { name: 'Name' }).fill('Ada');
       await button(first, 'Begin').click();
       await expect(region(first, 'Hand in')).toContainText('2 questions still unanswered.');
       const second = await openTab(context, address);

@@ -22,4 +22,9 @@ testFormats([
     open: () => grade('assignment-v5', 'result-for-v5'),
     means: { hasSameFingerprint: true, questions: 7, score: 7 },
   },
+  {
+    format: 'assignment, version 6, and result, version 3',
+    open: () => grade('assignment-v6', 'result-v3'),
+    means: { hasSameFingerprint: true, questions: 3, score: 3 },
+  },
 ]);

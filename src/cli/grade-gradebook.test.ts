@@ -100,7 +100,7 @@ test("a result in a worksheet's online text belongs to its row", async () => {
 });
 
 test.each([
-  ['a legacy encoding', 'Name;Nr\r\nZo\xeb;007\r\n"B;""b""";008\r\n', 'Name;Nr;Week 3\r\nZo\xeb;007;2\r\n"B;""b""";008;\r\n'],
+  ['UTF-8 without a mark', 'Name;Nr\r\nZo\xc3\xab;007\r\n"B;""b""";008\r\n', 'Name;Nr;Week 3\r\nZo\xc3\xab;007;2\r\n"B;""b""";008;\r\n'],
   ['a title and mixed line ends', 'Course\n\nName\tId\r\n"A\nB"\t7\rC\t8', 'Course\n\nName\tId\tWeek 3\r\n"A\nB"\t7\t2\rC\t8\t'],
   ['no headings', '006\n007\n', '006,\n007,2\n'],
   ['one column', 'id\n007\n', 'id,Week 3\n007,2\n'],
@@ -216,4 +216,33 @@ test.each([
 ])('%j warns that the column has a different maximum: %s', async (options, warns) => {
   const { out } = await fill(CANVAS.join('\n'), CANVAS_RESULTS, ...options);
   expect(out.includes('The column still states a different maximum.')).toBe(warns);
+});
+
+test.each([
+  ['a new column', 'Id;HW0\n101;7,5\n', [], 'Id;HW0;Week 3\n101;7,5;2,5\n'],
+  ['an existing column without a maximum', 'Id;HW0;HW1\n101;7,5;\n', ['--column', 'HW1'], 'Id;HW0;HW1\n101;7,5;2,5\n'],
+  ['a column with a whole maximum', 'Id\tHW0\tHW1 (5 pts)\n101\t7,5\t\n', ['--column', '3'], 'Id\tHW0\tHW1 (5 pts)\n101\t7,5\t2,5\n'],
+  ['semicolons and decimal points', 'Id;HW0\n101;7.5\n', [], 'Id;HW0;Week 3\n101;7.5;2.5\n'],
+  ['semicolons, a date and no decimals', 'Id;Born\n101;12.03.2004\n', [], 'Id;Born;Week 3\n101;12.03.2004;2,5\n'],
+  ['commas and quoted decimal commas', 'Id,HW0\n101,"7,5"\n', [], 'Id,HW0,Week 3\n101,"7,5","2,5"\n'],
+  ['a separator of thousands', 'Id,Fee\n101,"1,200"\n', [], 'Id,Fee,Week 3\n101,"1,200",2.5\n'],
+  [
+    'the points possible in Canvas',
+    'Student;ID;SIS User ID;Section;Quiz\nPoints Possible;;;;10,00\nAda;7;101;A;\n',
+    [],
+    'Student;ID;SIS User ID;Section;Quiz;Week 3\nPoints Possible;;;;10,00;7,5\nAda;7;101;A;;2,5\n',
+  ],
+])("scores follow the list's decimal mark: %s", async (_, list, options, filled) => {
+  expect((await fill(list, { 'r.json': ['101', 1] }, '--out-of', '7.5', ...options)).written).toBe(filled);
+});
+
+test.each([
+  ['Windows-1252', 'Id,Name\n101,Concei\xe7\xe3o\n'],
+  ['GBK', 'Id,Name\n101,\xc2\xbd\xce\xb0\n102,\xd5\xc5\xce\xb0\n'],
+])('a class list in %s is refused with the way to save it', async (_, list) => {
+  expect(await fill(list, { 'r.json': ['101', 1] })).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining('It is not UTF-8 text. In Excel, save it as “CSV UTF-8”.'),
+    written: undefined,
+  });
 });

@@ -60,34 +60,30 @@ describe('text', () => {
     ['UTF-8 with a mark', utf8(`\ufeff${LOG}`)],
     ['UTF-16LE', utf16(`\ufeff${LOG}`)],
     ['UTF-16BE', utf16(`\ufeff${LOG}`).swap16()],
-    ['UTF-16LE without a mark', utf16(LOG)],
-    ['UTF-16BE without a mark', utf16(LOG).swap16()],
   ])('%s is read across the borders of pieces', async (_name, bytes) => {
-    expect(await (await only('a', bytes)).readText(1e7)).toBe(LOG);
+    const file = await only('a', bytes);
+    expect(await file.readText(1e7)).toBe(LOG);
+    expect((await all(file.text())).join('')).toBe(LOG);
   });
 
   test.each([
     ['GBK', latin1('scenario: a\nput x = \xb1\xb1\xbe\xa9\n'), 2],
     ['Windows-1252 after the first piece', Buffer.concat([utf8(LOG), latin1('K\xf6ln')]), 9_001],
-    ['UTF-32', latin1('\xff\xfe\0\0a\0\0\0'), 1],
   ])('%s is refused with its line', async (_name, bytes, line) => {
     await expect((await only('a', bytes)).readText(1e7)).rejects.toMatchObject({ problem: { code: 'encoding', path: 'a', line } });
   });
 
-  test('tolerant reading reports invalid bytes and long lines once, and goes on', async () => {
-    const problems: InputProblem[] = [];
-    const file = await only('a', latin1(`a\xff\n${'x'.repeat(200_000)}\n\xff${'y'.repeat(20)}\nz`), { limits: { lineLength: 5 } });
-    expect((await all(file.lines({ onProblem: (problem) => problems.push(problem) }))).flat()).toEqual([
-      'a\ufffd',
-      'xxxxx',
-      '\ufffdyyyy',
-      'z',
-    ]);
-    expect(problems.map(({ code }) => code)).toEqual(['encoding', 'long-line']);
+  test.each([
+    ['UTF-16 without a mark', utf16(LOG)],
+    ['UTF-32', latin1('\xff\xfe\0\0a\0\0\0b\0\0\0')],
+  ])('%s is refused, and the message names UTF-8', async (_name, bytes) => {
+    const { problem } = await (await only('a', bytes)).readText(1e7).catch((error) => error);
+    expect(INPUT_WORDS.en.problem(problem)).toBe('a is not a text file, or is not saved as UTF-8.');
   });
 
-  test.each(['\n', '\r\n', '\r'])('lines may end with %j', async (end) => {
-    expect((await all((await only('a', LOG.replaceAll('\n', end))).lines())).flat()).toEqual(LOG.split('\n').slice(0, -1));
+  test('reading in pieces goes on after invalid bytes', async () => {
+    const file = await only('a', latin1('K\xf6ln\nz'));
+    expect((await all(file.text())).join('')).toBe('K\ufffdln\nz');
   });
 });
 

@@ -2,7 +2,7 @@
 import { studentKey } from './documents.ts';
 import { guessName, listOfNames, nameAt, nameColumnsOf, possibleNameColumns, withIds } from './name-columns.ts';
 import { isSameName } from './name-index.ts';
-import { type Cell, range, readTable, type Table, type TableProblem, textAt } from './table.ts';
+import { type Cell, range, readTable, type Table, type TableFile, type TableProblem, textAt } from './table.ts';
 
 export type ListProblem =
   | TableProblem
@@ -103,12 +103,12 @@ export function requireColumn(header: Row, name: string): number {
  * Throws ClassListError.
  */
 export function readClassList(
-  bytes: Uint8Array,
+  file: TableFile,
   typedIds: readonly string[],
   { idColumn }: ListChoices = {},
   mentions: readonly string[] = [],
 ): ClassList {
-  const table = readTable(bytes);
+  const table = readTable(file);
   if ('code' in table) throw new ClassListError(table);
   const exported = canvasList(table) ?? vendorList(table) ?? moodleList(table);
   if (exported === undefined) {
@@ -122,10 +122,8 @@ export function readClassList(
 }
 
 /** The rows of a Moodle worksheet, or none for another file. */
-export function moodleRows(
-  bytes: Uint8Array,
-): readonly { readonly id: string; readonly name: string; readonly cells: readonly string[] }[] {
-  const table = readTable(bytes);
+export function moodleRows(file: TableFile): readonly { readonly id: string; readonly name: string; readonly cells: readonly string[] }[] {
+  const table = readTable(file);
   const students = 'code' in table ? [] : (moodleList(table)?.students ?? []);
   return students.map(({ id, name, row }) => ({ id, name, cells: row.map(({ text }) => text) }));
 }

@@ -8,13 +8,22 @@ import type { Worksheet } from './worksheet.ts';
 
 type UnsearchedFormat = 'pdf' | 'picture' | 'binary';
 
-/** `source` is the file's path, followed by a number if the file has several links. `table`: the bytes of a possible class list. */
-export type Received = { readonly source: string; readonly table?: Uint8Array } & (
-  | ReadDocument
-  | { readonly ok: false; readonly unreadable: InputProblem }
-  | { readonly ok: false; readonly notSearched: UnsearchedFormat }
-  | { readonly ok: false; readonly failure: string }
-);
+interface ReceivedFile {
+  /** The file's path, followed by a number if the file has several links. */
+  readonly source: string;
+  /** The bytes of a possible class list. */
+  readonly table?: Uint8Array;
+  /** The table is not Unicode, and was accepted by a release that guessed its encoding. */
+  readonly isLegacyTable?: boolean;
+}
+
+export type Received = ReceivedFile &
+  (
+    | ReadDocument
+    | { readonly ok: false; readonly unreadable: InputProblem }
+    | { readonly ok: false; readonly notSearched: UnsearchedFormat }
+    | { readonly ok: false; readonly failure: string }
+  );
 
 export type Rejection = { readonly source: string } & (
   | { readonly kind: 'damaged'; readonly problem: DocumentProblem }

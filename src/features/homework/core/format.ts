@@ -72,6 +72,8 @@ const WORDING = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions));
 const QUESTION_IDENTITY = v.strictObject({
   /** A digest of the kind of question and of the situation that it is about. */
   about: SHORT_TEXT,
+  /** A digest of all that decides the correct answer, apart from the author's key. Earlier formats lack it. */
+  run: v.optional(SHORT_TEXT),
   text: v.optional(WORDING),
   choices: v.optional(v.array(WORDING)),
   /** The positions of the correct choices, from 0. */
@@ -116,12 +118,12 @@ const ITEM = v.variant('type', [
   }),
 ]);
 
-export const ASSIGNMENT_VERSION = 5;
-export const RESULT_VERSION = 2;
+export const ASSIGNMENT_VERSION = 6;
+export const RESULT_VERSION = 3;
 
 export const ASSIGNMENT = v.strictObject({
   format: v.literal('flotilla-assignment'),
-  version: v.picklist([1, 2, 3, 4, ASSIGNMENT_VERSION]),
+  version: v.picklist([1, 2, 3, 4, 5, ASSIGNMENT_VERSION]),
   title: SHORT_TEXT,
   instructions: v.optional(v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions))),
   /** Only shown; a late result is graded like any other. */
@@ -135,7 +137,7 @@ export const ASSIGNMENT = v.strictObject({
 
 export const RESULT = v.strictObject({
   format: v.literal('flotilla-result'),
-  version: v.picklist([1, RESULT_VERSION]),
+  version: v.picklist([1, 2, RESULT_VERSION]),
   /** The fingerprint of the assignment. */
   assignment: FINGERPRINT,
   /** The title of the assignment, to name it if the result is handed in for another one. */
@@ -148,7 +150,7 @@ export const RESULT = v.strictObject({
   solutions: v.record(KEY, v.strictObject({ frame: wholeNumber(0, Number.MAX_SAFE_INTEGER), scenario: v.unknown() })),
   /** The score that the student saw. Grading only compares it with the replayed score. */
   score: v.optional(v.number()),
-  /** In version 2: the assignment's seed and questions, so that any other version can grade the result. */
+  /** Since version 2: the assignment's seed and questions, so that any other version can grade the result. */
   seed: v.optional(SEED),
   questions: v.optional(QUESTIONS),
 });
@@ -161,6 +163,13 @@ export type QuestionIdentity = v.InferOutput<typeof QUESTION_IDENTITY>;
 export type Questions = v.InferOutput<typeof QUESTIONS>;
 export type Result = v.InferOutput<typeof RESULT>;
 
+const hasRuns = (questions: Questions): boolean => Object.values(questions).some(({ run }) => run !== undefined);
+
+/** Returns a result that describes its questions, in the lowest version that has their fields. */
+export function withQuestions(result: Result, seed: number | undefined, questions: Questions): Result {
+  return { ...result, version: hasRuns(questions) ? RESULT_VERSION : 2, seed, questions };
+}
+
 /** Gives an assignment the lowest version that has its fields, so that earlier releases open whatever they can. */
 export function withVersion(assignment: Assignment): Assignment {
   const { instructions, due, items, earlier } = assignment;
@@ -172,6 +181,7 @@ export function withVersion(assignment: Assignment): Assignment {
   const lowest = isCorrected ? 3 : [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : 2;
   const sets = items.flatMap((item) => (item.type === 'decisions' ? item.role : []));
   const hasTopic = sets.some((set) => DECISION_ROLES.every((role) => role !== set));
-  const version = hasTopic ? ASSIGNMENT_VERSION : sets.length > 0 ? 4 : lowest;
+  const withSets = hasTopic ? 5 : sets.length > 0 ? 4 : lowest;
+  const version = Object.values(earlier ?? {}).some(hasRuns) ? ASSIGNMENT_VERSION : withSets;
   return version === assignment.version ? assignment : { ...assignment, version };
 }

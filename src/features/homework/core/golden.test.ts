@@ -42,3 +42,14 @@ test('a corrected assignment grades the results of its earlier version, and that
   const full = 10 * corrected.items.length;
   expect([await scoreWith(corrected, old), await scoreWith(corrected, recent), await scoreWith(first, recent)]).toEqual([full, full, 20]);
 });
+
+test('an assignment of version 6 regrades its earlier version, and a result of version 3 is regraded by another key', async () => {
+  const [first, corrected, recent] = ['assignment-before-v6.json', 'assignment-v6.json', 'result-v3.json'].flatMap(documentsIn);
+  const verdictsWith = async (assignment, document) => {
+    const { marks, changed } = await entryOf(await sheetOf(assignment), { ok: true, source: '', document });
+    return [...marks.map(({ verdict }) => verdict), ...changed];
+  };
+  const old = { ...recent, version: 1, assignment: fingerprintOf(first), seed: undefined, questions: undefined };
+  expect(await verdictsWith(corrected, old)).toEqual(['right', 'right', 'right']);
+  expect(await verdictsWith(first, recent)).toEqual(['wrong', 'right', 'wrong']);
+});

@@ -35,6 +35,30 @@ export function statedMaximum({ system, header, students, points }: ClassList, c
   return stated.replace(/^(\d{1,3})[.,](000)$/, '$1$2');
 }
 
+/** Captures the decimal mark of `7,5`, `1.000,50` or `80.5%`. `1,000` could be a thousand, so it does not match. */
+const DECIMAL = /^-?(?![1-9]\d{0,2}[.,]\d{3}$)(?:\d+|\d{1,3}(?:[., ]\d{3})+)([.,])\d+ ?%?$/;
+
+/** Returns the mark that most of the decimal numbers among the texts have. */
+function commonMark(texts: readonly string[]): '.' | ',' | undefined {
+  const marks = texts.flatMap((text) => DECIMAL.exec(text)?.[1] ?? []);
+  if (marks.length === 0) return undefined;
+  return 2 * marks.filter((mark) => mark === ',').length > marks.length ? ',' : '.';
+}
+
+/**
+ * Returns the decimal mark for scores in `column`, which is undefined for a new one. The column's maximum decides, then its cells, and then
+ * the rest of the list. Spreadsheets separate cells by semicolons where the comma is the decimal mark, so the separator is the last clue.
+ */
+export function decimalMarkOf(list: ClassList, column: number | undefined): '.' | ',' {
+  const { table, header = [], students, points = [], idColumns } = list;
+  const rows = [points, ...students.map(({ row }) => row)];
+  const cells = rows.flatMap((row) => row.flatMap(({ text }, at) => (idColumns.includes(at) ? [] : text)));
+  const maxima = header.map((_, at) => statedMaximum(list, at));
+  const ofColumn =
+    column === undefined ? undefined : (commonMark([statedMaximum(list, column)]) ?? commonMark(rows.map((row) => textAt(row, column))));
+  return ofColumn ?? commonMark([...cells, ...maxima]) ?? (table.separator === ';' ? ',' : '.');
+}
+
 /** True if the column describes the student, is calculated, or cannot take a number. */
 export function isProtected({ idColumns, firstScoreColumn, points, header }: ClassList, column: number): boolean {
   if (column < firstScoreColumn || idColumns.includes(column)) return true;

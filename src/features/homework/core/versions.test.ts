@@ -8,7 +8,7 @@ import { Gradebook } from './gradebook.ts';
 import { perfectResult, SAMPLE, sheetOf } from './homework.testkit.ts';
 import * as logQuestions from './log-question.ts';
 import { keepVariants, versionsOf, withEarlier } from './versions.ts';
-import { variantOf, worksheetOf } from './worksheet.ts';
+import { emptyResult, variantOf, worksheetOf } from './worksheet.ts';
 
 const CHOICES = ['  choice "Only node 1" if electable 1\n', '  choice "Nodes 1 and 2" if electable 1 2\n'];
 const source = `scenario: Logs\nlogs:\n  1: 1 1 2\n  2: 1 1\n  3: 1\nsteps:\n  step 0: scene "Three logs": Look.\n  ask "Which nodes can win the next electoin?"\n${CHOICES.join('')}  step 0: scene "Answer": Two can.\n`;
@@ -30,6 +30,7 @@ afterAll(() => vi.restoreAllMocks());
 
 const throughFile = (document) => readJson(writeDocument(document)).document;
 const rewrite = (from, to) => (items) => items.map((item) => (item.source ? { ...item, source: item.source.replace(from, to) } : item));
+const swapKey = rewrite(CHOICES.join(''), '  choice "Only node 1" if electable 1 2\n  choice "Nodes 1 and 2" if electable 1\n');
 
 /** Hands out a correction of the last version, as the editor does. */
 async function corrected(history, edit) {
@@ -91,10 +92,10 @@ test.each([
   ['1.1', rewrite('2: 1 1\n', '2: 1 1 2\n')],
   ['1.1', rewrite('can win', 'cannot win')],
   ['1.1', rewrite('"Nodes 1 and 2"', '"Nodes 1 and 3"')],
-  ['1.1', rewrite(CHOICES.join(''), '  choice "Only node 1" if electable 1 2\n  choice "Nodes 1 and 2" if electable 1\n')],
+  ['1.1', (items) => rewrite('Only node 1', 'Node 1 alone')(swapKey(items))],
   ['2.1', rewrite('.term >= 2', '.term >= 1')],
   ['4.1', (items) => items.toSpliced(3, 1)],
-  ['5.1', (items) => items.with(4, { ...CHANGE, outcome: 'stalls' })],
+  ['5.1', (items) => items.with(4, { ...CHANGE, outcome: 'stalls', link: '?exercise=b' })],
 ])('a real change to question %s is listed, and the other answers count', async (key, edit) => {
   const book = await bookOf(await sheetOf(await corrected([FIRST], edit)), [perfectResult(await sheetOf(FIRST), 's')]);
   expect(book.notes).toMatchObject([{ kind: 'changed-question', key, result: { student: 's', score: 5 } }]);
@@ -113,4 +114,42 @@ test('a file that was edited by hand needs the earlier file, and marks each answ
   const book = await bookOf(edited, results, await versionsOf(edited.assignment, [FIRST], fetchProgram));
   expect(book.results.map(({ score }) => score)).toEqual([14, 14, 14]);
   expect(await versionsOf({ ...edited.assignment, seed: 8 }, [FIRST], fetchProgram)).toEqual({});
+});
+
+const verdictsOn = (book, key) => book.results.map(({ marks }) => marks[book.sheet.tasks.findIndex((task) => task.key === key)].verdict);
+
+test.each([
+  ['1.1', swapKey, ['1', '2']],
+  ['5.1', (items) => items.with(4, { ...CHANGE, outcome: 'stalls' }), ['stalls', 'unsafe']],
+])('a corrected key of question %s regrades the answers to every earlier version', async (key, edit, answers) => {
+  const second = await corrected([FIRST], rewrite('Look.', 'Compare.'));
+  const sheet = await sheetOf(await corrected([FIRST, second], edit));
+  for (const earlier of await Promise.all([FIRST, second].map(sheetOf))) {
+    const results = answers.map((answer, at) => ({ ...emptyResult(earlier, `s${at}`, ''), answers: { [key]: answer } }));
+    const book = await bookOf(sheet, results);
+    expect([verdictsOn(book, key), book.notes]).toEqual([['right', 'wrong'], []]);
+  }
+});
+
+test('a command that changes the correct choice after the question makes it a changed question', async () => {
+  const lesson = (command) => ({
+    type: 'lesson',
+    source: `scenario: Later\nsteps:\n  when agreed: scene "Calm": Look.\n  ask "Will there be a leader?"\n  choice "Yes" if count("leader") == 1\n  choice "No" if no leader\n  ${command}\n  scene "Answer": See.\n`,
+  });
+  const first = { ...SAMPLE, items: [lesson('crash follower')] };
+  const sheet = await sheetOf(await corrected([first], () => [lesson('crash leader')]));
+  const before = await sheetOf(first);
+  expect([before, sheet].map(({ questions }) => questions['1.1'].right)).toEqual([[0], [1]]);
+  expect((await bookOf(sheet, [perfectResult(before, 's')])).notes).toMatchObject([{ kind: 'changed-question', key: '1.1' }]);
+});
+
+test('a result of version 2 does not describe its runs, and is regraded with the help of its assignment', async () => {
+  const second = await corrected([FIRST], rewrite('Look.', 'Compare.'));
+  const sheet = await sheetOf(await corrected([FIRST, second], swapKey));
+  const result = emptyResult(await sheetOf(second), 's', '');
+  const questions = Object.fromEntries(Object.entries(result.questions).map(([key, { run, ...identity }]) => [key, identity]));
+  const stored = { ...result, version: 2, questions, answers: { '1.1': '1' } };
+  expect((await bookOf(sheet, [stored])).notes).toMatchObject([{ kind: 'changed-question', key: '1.1' }]);
+  const book = await bookOf(sheet, [stored], await versionsOf(sheet.assignment, [second], fetchProgram));
+  expect(verdictsOn(book, '1.1')).toEqual(['right']);
 });

@@ -1,7 +1,7 @@
 /** The versions of one assignment. They share its seed, and an answer counts in each that has its question. */
 import { type ProgramLoader, plainOf } from '#scenario';
 import { fingerprintOf } from './documents.ts';
-import { type Assignment, type Item, type QuestionIdentity, type Questions, type Result, withVersion } from './format.ts';
+import { type Assignment, type Item, type QuestionIdentity, type Questions, type Result, withQuestions, withVersion } from './format.ts';
 import { movedAnswer, pairQuestions } from './question-identity.ts';
 import { BrokenLessonError, emptyResult, type Worksheet, worksheetOf } from './worksheet.ts';
 
@@ -16,7 +16,7 @@ export async function versionsOf(assignment: Assignment, others: readonly Assign
   for (const other of related) {
     const fingerprint = fingerprintOf(other);
     try {
-      if (fingerprint !== own) versions[fingerprint] ??= (await worksheetOf(other, 'en', loadProgram)).questions;
+      if (fingerprint !== own) versions[fingerprint] = (await worksheetOf(other, 'en', loadProgram)).questions;
     } catch (error) {
       if (!(error instanceof BrokenLessonError)) throw error;
     }
@@ -63,10 +63,19 @@ export interface CarriedResult {
   readonly changed: readonly ChangedQuestion[];
 }
 
+/** Returns the questions that a result has answered. One of version 2 does not describe their runs, which its assignment then supplies. */
+function questionsOf(result: Result, seed: number, versions: Versions): Questions | undefined {
+  const known = versions[result.assignment];
+  if (result.questions === undefined) return known;
+  if (result.seed !== seed) return undefined;
+  const described = Object.entries(result.questions).map(([key, identity]) => [key, { run: known?.[key]?.run, ...identity }]);
+  return Object.fromEntries(described);
+}
+
 /** Rewrites a result of another version for this one. Returns undefined if it belongs to another assignment, or to an unknown version. */
 export function carryResult(sheet: Worksheet, from: Result, versions: Versions): CarriedResult | undefined {
   const { seed, title } = sheet.assignment;
-  const asked = from.questions === undefined ? versions[from.assignment] : from.seed === seed ? from.questions : undefined;
+  const asked = questionsOf(from, seed, versions);
   const keys = pairQuestions(asked ?? {}, sheet.questions);
   // A copy that became another assignment has the same seed.
   if (asked === undefined || (keys.size === 0 && from.title !== title)) return undefined;
@@ -85,7 +94,7 @@ export function carryResult(sheet: Worksheet, from: Result, versions: Versions):
   // A version that was edited as a file has other variants. An answer stays with the one that it was given for.
   const hasOtherVariants = Object.keys(otherVariants).length > 0;
   return {
-    result: hasOtherVariants ? { ...result, version: 2, seed, questions: { ...sheet.questions, ...otherVariants } } : result,
+    result: hasOtherVariants ? withQuestions(result, seed, { ...sheet.questions, ...otherVariants }) : result,
     changed,
   };
 }

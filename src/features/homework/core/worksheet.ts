@@ -21,7 +21,16 @@ import {
 } from '#scenario';
 import { finish, type GivenLogs, mixText } from '#sim';
 import { fingerprintOf, studentKey } from './documents.ts';
-import type { Assignment, ChangeItem, Item, LogsItem, QuestionIdentity, Questions, Result } from './format.ts';
+import {
+  type Assignment,
+  type ChangeItem,
+  type Item,
+  type LogsItem,
+  type QuestionIdentity,
+  type Questions,
+  type Result,
+  withQuestions,
+} from './format.ts';
 import { generateQuestion, type LogQuestion } from './log-question.ts';
 import { changeIdentity, decisionIdentity, lessonIdentities, logsIdentity } from './question-identity.ts';
 
@@ -173,7 +182,7 @@ export function tasksInOrder({ item, tasks }: Section, student: string): readonl
   return item.type === 'decisions' ? shuffled(tasks, new Random(seedOf({}, tasks[0] as Task, student), 1)) : tasks;
 }
 
-/** Only an assignment of version 3 or later needs version 2, which earlier releases cannot grade. */
+/** Only the result of an assignment of version 3 or later describes its questions, which the earliest releases cannot grade. */
 export function emptyResult(
   { fingerprint, questions, assignment: { title, version, seed } }: Worksheet,
   student: string,
@@ -189,5 +198,5 @@ export function emptyResult(
     answers: {},
     solutions: {},
   };
-  return version < 3 ? result : { ...result, version: 2, seed, questions };
+  return version < 3 ? result : withQuestions(result, seed, questions);
 }

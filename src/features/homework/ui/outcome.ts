@@ -1,6 +1,7 @@
 /** Applies the lecturer's choices and the class list to the finished marks. */
 import type { ClassList, Entry, FilledList, ListProblem, Received, Worksheet } from '../core/index.ts';
 import { ClassListError, classListFor, fillList, Gradebook, hasAssignments, titledColumn } from '../core/index.ts';
+import { legacyListText } from './legacy-list.ts';
 import type { GradingChoices } from './stored-grading.ts';
 
 export interface Outcome {
@@ -22,7 +23,8 @@ export function outcomeOf(sheet: Worksheet, received: readonly Received[], entri
   const submitted = entries.filter((_, at) => received[at] !== used);
   let list: ClassList | undefined;
   try {
-    list = classListFor(entries, used?.table, choices);
+    const file = used?.table !== undefined && used.isLegacyTable ? legacyListText(used.table) : used?.table;
+    list = classListFor(entries, file, choices);
     const book = new Gradebook(sheet, submitted, choices, list);
     if (list === undefined) return { ...files, book };
     const column = choices.column ?? (list.system === 'moodle' ? undefined : titledColumn(list, sheet.assignment.title));

@@ -3,6 +3,9 @@ import { expect, test } from 'vitest';
 import { FakeStorage } from '#page/storage.testkit.ts';
 import { restoreBackup, writeBackup } from '#page/work/backup.ts';
 import { WorkStore } from '#page/work/store.ts';
+import { sheetOf } from '../core/homework.testkit.ts';
+import { entryOf } from '../core/index.ts';
+import { outcomeOf } from './outcome.ts';
 import { GRADING, StoredGradings } from './stored-grading.ts';
 
 const open = (storage) => new StoredGradings(new WorkStore(() => storage));
@@ -38,7 +41,7 @@ test('files and decisions survive a reload, for each assignment, until they are 
 
 test('a stored grading of version 1 opens, and a damaged one does not', () => {
   const golden = readFileSync(new URL('../core/golden/grading-v1.json', import.meta.url), 'utf8');
-  expect(GRADING.codec.parse(golden)).toEqual({ received: FILES, choices: CHOICES });
+  expect(GRADING.codec.parse(golden)).toEqual({ received: FILES.with(1, { ...FILES[1], isLegacyTable: true }), choices: CHOICES });
   expect(() => GRADING.codec.parse(golden.replace('"pdf"', '"other"'))).toThrow();
 });
 
@@ -78,4 +81,42 @@ test('a grading over the limit is in the backup, and clearing it can be undone',
   expect(restoreBackup(there, [GRADING], writeBackup(here, [GRADING]))).toMatchObject({ ok: true, hasUnsaved: true });
   expect(sourcesOf(new StoredGradings(there).read('one'))).toEqual(['a.json', 'list.csv']);
   expect(JSON.parse(writeBackup(here, [GRADING], true)).items).toEqual([]);
+});
+
+const goldenFile = (name) => readFileSync(new URL(`../core/golden/${name}`, import.meta.url));
+
+async function outcomeFor({ received, choices }) {
+  const sheet = await sheetOf(JSON.parse(goldenFile('grading-assignment.json')));
+  return outcomeOf(sheet, received, await Promise.all(received.map((each) => entryOf(sheet, each))), choices);
+}
+
+test.each([
+  ['grading-v1-windows-1252.json', 'grading-v1-windows-1252-download.csv', 'Zoë Lefèvre'],
+  ['grading-v1-gbk.json', 'grading-v1-gbk-download.csv', '李娜'],
+  ['grading-v2.json', 'grading-v1-gbk-download.csv', '李娜'],
+])('the class list in %s keeps its matches, decisions and bytes, also after it is stored again', async (name, download, student) => {
+  const stored = GRADING.codec.parse(`${goldenFile(name)}`);
+  for (const grading of [stored, GRADING.codec.parse(GRADING.codec.format(stored))]) {
+    const { book, filled } = await outcomeFor(grading);
+    expect([...book.listed].map(([{ id }, { source }]) => `${id} ${source}`)).toEqual(['101 a.json', '103 c.json', '102 b.json']);
+    expect(book.notes).toMatchObject([{ kind: 'by-name', row: { name: student } }, { kind: 'assigned' }]);
+    expect(Buffer.from(filled.bytes)).toEqual(goldenFile(download));
+  }
+});
+
+test('a new list in a code page is refused, also after a reload, but the stored one may be dropped again', async () => {
+  const stored = `${goldenFile('grading-v1-gbk.json')}`;
+  const files = GRADING.codec.parse(stored).received.map(({ isLegacyTable, ...file }) => file);
+  const storage = new FakeStorage();
+  storage.setItem('flotilla/homework/grading/old', stored);
+  for (const fingerprint of ['old', 'new']) open(storage).add(fingerprint, files);
+  expect((await outcomeFor(open(storage).read('new'))).problem).toEqual({ code: 'not-unicode' });
+  expect((await outcomeFor(open(storage).read('old'))).filled.column).toBe('作业');
+});
+
+test('a list that version 1 holds in UTF-16 without a byte order mark stays so', async () => {
+  const stored = JSON.parse(goldenFile('grading-v1-gbk.json'));
+  stored.received[3].table = Buffer.from('学号,姓名,作业\r\n101,张伟,\r\n', 'utf16le').toString('latin1');
+  const { filled } = await outcomeFor(GRADING.codec.parse(JSON.stringify(stored)));
+  expect(Buffer.from(filled.bytes).toString('utf16le')).toBe('学号,姓名,作业\r\n101,张伟,10\r\n');
 });

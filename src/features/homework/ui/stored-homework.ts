@@ -13,6 +13,7 @@ import {
   type Result,
   readDocuments,
   studentKey,
+  withQuestions,
   withVersion,
 } from '../core/index.ts';
 import { GRADING } from './stored-grading.ts';
@@ -94,21 +95,21 @@ const RESULT: WorkKind<Result> = {
       Object.entries(mine).every(([key, each]) => JSON.stringify(each) === JSON.stringify(all[key]));
     const conflict = isKept(incoming.answers, answers) && isKept(incoming.solutions, solutions) ? undefined : 'dropped';
     return {
-      value: { ...existing, ...mergedQuestions(existing, incoming), name: existing.name || incoming.name, answers, solutions },
+      value: { ...withMergedQuestions(existing, incoming), name: existing.name || incoming.name, answers, solutions },
       conflict,
     };
   },
 };
 
 /** Each answer stays with the variant for which it was given. A result that lists no questions has those of its assignment. */
-function mergedQuestions(existing: Result, incoming: Result): Partial<Result> {
-  const { version, seed, questions } = existing.questions === undefined ? incoming : existing;
-  if (questions === undefined) return {};
+function withMergedQuestions(existing: Result, incoming: Result): Result {
+  const { seed, questions } = existing.questions === undefined ? incoming : existing;
+  if (questions === undefined) return existing;
   const merged = Object.entries(questions).map(([key, identity]) => {
     const answered = [existing, incoming].find(({ answers }) => key in answers);
     return [key, answered === undefined ? identity : (answered.questions?.[key] ?? { ...identity, variant: undefined })];
   });
-  return { version, seed, questions: Object.fromEntries(merged) };
+  return withQuestions(existing, seed, Object.fromEntries(merged));
 }
 
 /** The fingerprint of the version that a student has opened last, by the assignment's seed. */
