@@ -246,3 +246,9 @@ test.each([
     written: undefined,
   });
 });
+
+test.each(['Total,,7', ',Average,7'])('the row "%s" is not a student', async (row) => {
+  const { written, out } = await fill(`Id,Name,HW0\n101,Ada,3\n102,Sum,4\n${row}\n`, { 'r.json': ['101', 1] });
+  expect(out).toContain('1 of 2 students');
+  expect(written).toBe(`Id,Name,HW0,Week 3\n101,Ada,3,1\n102,Sum,4,\n${row},\n`);
+});

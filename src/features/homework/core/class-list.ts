@@ -247,6 +247,14 @@ function causeOfNoMatch(table: Table, [header, ...rows]: readonly Row[]): 'no-st
   return isAlteredExport({ system: 'other', table, header, students, idColumns: [], firstScoreColumn: 0 }) ? 'altered-export' : 'no-ids';
 }
 
+const SUMMARY_LABEL = /^(?:(?:grand |class )?(?:totals?|sum|average|mean|median)|合计|总计|平均[分值]?)[:：]?$/i;
+
+/** True for a row of totals or averages, which has such a label and no other words. */
+function isSummary(row: Row): boolean {
+  const words = row.filter(({ text }) => /\p{L}/u.test(text));
+  return words.length === 1 && SUMMARY_LABEL.test(textAt(words, 0)) && row.find(({ text }) => text !== '') === words[0];
+}
+
 function plainList(table: Table, typedIds: readonly string[], chosen: string | undefined, mentions: readonly string[]): ClassList {
   const rows = table.rows.filter((row) => filledCells(row) > 0);
   const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
@@ -285,6 +293,7 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
   const hasGuessedNames = names.length === 0;
   const body = rows
     .slice(header === undefined ? 0 : rows.indexOf(header) + 1)
+    .filter((row) => matched.includes(row) || !isSummary(row))
     .filter((row) => (textAt(row, id) === '' ? nameAt(row, names) !== '' : textAt(row, id) !== textAt(header, id)));
   const guesses = hasGuessedNames ? possibleNameColumns(body, header, id) : [];
   const students = body.map((row) => ({ row, id: textAt(row, id), name: hasGuessedNames ? guessName(row, guesses) : nameAt(row, names) }));

@@ -51,6 +51,11 @@ test('status=9/KILL alone does not show a lack of memory', () => {
   expect(advice).toContain('Look for out-of-memory kills');
 });
 
+test('lines that were copied from a web page, with no-break spaces, say the same', () => {
+  const copied = [...LEADING, kernel(341, 812)].map((line) => line.replaceAll(' ', '\u00a0'));
+  expect(killTimes(reportOn(copied))).toEqual([341]);
+});
+
 describe.each([
   ['oldest first', (lines) => reportOn(lines)],
   ['newest first', (lines) => reportOn(lines.toReversed())],
