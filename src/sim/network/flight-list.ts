@@ -2,6 +2,7 @@
  * The messages in flight as frames keep them. A short list is a plain array. A long one would need memory for a full copy in every frame,
  * so successive frames share its unchanged chunks, and `Frame.flights` is a getter that joins them on demand.
  */
+import type { FrameNumber } from '../command.ts';
 import type { Flight, Frame } from '../frame.ts';
 
 /** The number of joined arrays that a run keeps. Views compare the arrays of neighbouring frames by identity. */
@@ -28,6 +29,12 @@ export class FlightList {
     const oldest = this.#joinedLists.length > JOINED_KEPT ? this.#joinedLists.shift() : undefined;
     if (oldest !== undefined) oldest.#joined = undefined;
     return this.#joined;
+  }
+
+  /** Returns an end of the list that includes every flight which was sent in this frame. It is quicker than `toArray`. */
+  tailFor(frame: FrameNumber): readonly Flight[] {
+    const first = this.#chunks.findLastIndex(([oldest]) => oldest?.sentIn !== frame);
+    return joinChunks(this.#chunks.slice(Math.max(0, first)));
   }
 }
 

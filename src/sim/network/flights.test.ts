@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
+import { sentBy } from '../analysis/frames.ts';
 import { Cost } from '../cost.ts';
 import { LocalRun } from '../local-run.ts';
 import { DEFAULT_SETUP, LIMITS } from '../setup.ts';
@@ -52,5 +53,6 @@ test.each([
   const frame = command === undefined ? run.step() : run.act(command);
   expect(storedFlights(frame)).toBeInstanceOf(FlightList);
   expect(frame.flights).toBe(frame.flights);
+  for (const each of run.frames) expect(sentBy(each)).toEqual(each.flights.filter(({ sentIn }) => sentIn === each.number));
   expect(structuredClone(frame).flights).toEqual(frame.flights);
 });

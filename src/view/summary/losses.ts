@@ -1,5 +1,5 @@
 /** Records the messages that the network has lost. A frame shows a lost message only for as long as it fades. */
-import { type Flight, type Frame, type FrameNumber, lastAtMost } from '#sim';
+import { type Flight, type Frame, type FrameNumber, lastAtMost, sentBy } from '#sim';
 import type { AtStep } from './facts.ts';
 
 export interface Loss extends AtStep {
@@ -18,8 +18,8 @@ export class Losses {
   readonly #losses: Loss[] = [];
 
   add(previous: Frame, frame: Frame): void {
-    if (frame.flights === previous.flights) return;
-    for (const flight of frame.event.type === 'command' ? changedFlights(previous, frame) : sentFlights(frame)) {
+    // An event other than a command can lose only the messages that it sends.
+    for (const flight of frame.event.type === 'command' ? changedFlights(previous, frame) : sentBy(frame)) {
       if (flight.status === 'lost' && isWorthKeeping(flight)) this.#losses.push({ frame: frame.number, flight });
     }
   }
@@ -39,11 +39,6 @@ export class Losses {
 function changedFlights(previous: Frame, { flights }: Frame): readonly Flight[] {
   const alreadyLost = new Set(previous.flights.filter(({ status }) => status === 'lost').map(({ id }) => id));
   return flights.filter(({ id }) => !alreadyLost.has(id));
-}
-
-/** Any other event can lose only the messages that it sends, and those are last in the list. */
-function sentFlights({ flights, number }: Frame): readonly Flight[] {
-  return flights.slice(flights.findLastIndex(({ sentIn }) => sentIn < number) + 1);
 }
 
 function isWorthKeeping({ message: { type }, lostBy }: Flight): boolean {

@@ -11,6 +11,7 @@ import { lastAtMost } from '../../ordered.ts';
 import { leaderOf, nodeOf } from '../../role.ts';
 import type { ClusterSetup } from '../../setup.ts';
 import { isSteadyWrite } from '../../variants/steady-client.ts';
+import { sentBy } from '../frames.ts';
 import { type EventKind, eventKind } from './event-kind.ts';
 import { happeningIn, happeningOf, nodeIn } from './happening.ts';
 import type { Happening } from './moment.ts';
@@ -168,9 +169,9 @@ export function hasUnsavedState(node: NodeView | undefined): boolean {
 
 /** True if the current leader's timer sends messages that reach its followers, and only heartbeats were under way before. */
 function isIdleRound(frame: Frame): boolean {
-  const { flights, nodes, number } = frame;
-  if (leaderOf(frame)?.id !== nodeIn(frame) || !flights.some(({ sentIn }) => sentIn === number)) return false;
-  return flights.every(({ sentIn, status, message: { type, from, to } }) =>
+  const { nodes, number } = frame;
+  if (leaderOf(frame)?.id !== nodeIn(frame) || sentBy(frame).length === 0) return false;
+  return frame.flights.every(({ sentIn, status, message: { type, from, to } }) =>
     sentIn === number
       ? status !== 'lost' || nodeOf(nodes, to)?.lead !== from
       : status !== 'flying' || type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp',
@@ -178,12 +179,13 @@ function isIdleRound(frame: Frame): boolean {
 }
 
 /** True if a leader sends entries again to a node that lacks them. Without a stop here, they would arrive without having been seen. */
-function resendsEntries({ event, flights, nodes, number, steady }: Frame): boolean {
+function resendsEntries(frame: Frame): boolean {
+  const { event, nodes, steady } = frame;
   // Under steady writes, most rounds of heartbeats meet an entry in flight.
   if (steady?.every) return false;
   if (event.type !== 'timer' && (event.type !== 'deliver' || event.flight.message.type !== 'MsgHeartbeatResp')) return false;
-  return flights.some(({ sentIn, status, message }) => {
-    const last = sentIn === number && status === 'flying' && message.type === 'MsgApp' ? message.entries.at(-1) : undefined;
+  return sentBy(frame).some(({ status, message }) => {
+    const last = status === 'flying' && message.type === 'MsgApp' ? message.entries.at(-1) : undefined;
     const receiver = last && nodeOf(nodes, message.to);
     return last !== undefined && receiver?.health === 'up' && entryAt(receiver.log, last.index)?.term !== last.term;
   });
