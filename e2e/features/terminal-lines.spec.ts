@@ -1,4 +1,5 @@
 /** A terminal's output scrolls under its command. */
+import { transport } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 test('in Present, output that scrolls shows only whole lines', async ({ page }) => {
@@ -31,4 +32,18 @@ test('a half-typed line outlasts a look at earlier commands, and a pasted comman
   });
   await input.pressSequentially('b');
   await expect(input).toHaveValue('date; etcdctl get ab; date');
+});
+
+test('the terminal of a stopped member says that its command waits for Play', async ({ page }) => {
+  await page.goto('./#etcd-put');
+  const input = page.getByRole('textbox', { name: /^Command on n/ });
+  const terminal = page.locator('section[data-chosen="true"]');
+  await input.fill('pkill etcd');
+  await input.press('Enter');
+  await expect(terminal).toContainText(/^n\d stopped/);
+  await input.fill('sleep 500');
+  await input.press('Enter');
+  await expect(terminal).toContainText('sleep 500');
+  await transport(page).pause.click();
+  await expect(terminal).toContainText(/^n\d stopped · waits for Play/);
 });
