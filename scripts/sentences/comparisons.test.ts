@@ -6,6 +6,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { compareOutcomes, secondRunNotes } from '#view/compare';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
+import { problemsOfComparison } from './verify.testkit.ts';
 
 const THREE = ['voters: 3', 'firstTimeouts: 155 295 295'];
 const PAPER = [...THREE, 'algorithm: paper'];
@@ -160,4 +161,43 @@ test.each([
   const { played } = await compare(PRESETS.find(({ id }) => id === preset).text, change);
   const { frames } = firstDifference(played.alignment, played.second.firstCommands, 75_000);
   expect(played.runs.map((run, side) => run.frame(frames[side]).event.type)).not.toEqual(['command', 'command']);
+});
+
+const givenFile = (cluster, rows, steps) =>
+  `scenario: test\n${cluster.length > 0 ? `cluster:\n  ${cluster.join('\n  ')}\n` : ''}logs:\n  ${rows.join('\n  ')}\nsteps:\n  ${steps.join('\n  ')}\n`;
+
+/** Also checks every sentence against the frames. */
+async function checkedComparison(source, change) {
+  expect(await problemsOfComparison(runScenarioFile(readScenarioFile(source).file, WITH_PROGRAMS), change)).toEqual([]);
+  return compare(source, change);
+}
+
+test('given entries that only one run commits are no detail, and the summaries count the rejections', async () => {
+  const source = givenFile(['algorithm: paper'], ['1: 1 1 4 4', '2: 1 1 2 2 3', '3: 1 1 4'], ['manual on', 'timeout 1', 'deliver-all']);
+  const outcome = await checkedComparison(source, 'algorithm etcd');
+  expect(contrastOf(outcome)).toEqual(['No entry is committed in this run.', 'Entries 1 to 5 are committed in this run.']);
+  expect(outcome.cells('Repair')).toEqual([
+    [
+      'Nodes 2 and 3 rejected AppendEntries 3 times, and node 2 overwrote conflicting entries.',
+      'Nodes 2 and 3 rejected AppendEntries twice, and node 2 overwrote conflicting entries.',
+    ],
+  ]);
+});
+
+test('an index that the runs commit differently is named with its terms, but another winner with the same log is a detail', async () => {
+  const change = 'without 1';
+  const rivals = givenFile(['firstTimeouts: 295 155 295'], ['1: 1 2', '2: 1 3', '3: 1'], ['at 10ms: crash 2', 'at 900ms: crash 3']);
+  expect(contrastOf(await checkedComparison(rivals, change))).toEqual([
+    'The committed entry 2 is from term 2 in this run.',
+    'The committed entry 2 is from term 3 in this run.',
+  ]);
+  expect(contrastOf(await checkedComparison(rivals.replace('2: 1 3', '2: 1 2'), change))).toBeUndefined();
+});
+
+test('a running follower that lacks a committed entry in only one run is no detail', async () => {
+  const source = fileOf(THREE, ['at 400ms: filter 1 -> 3 drop MsgApp', WRITE]);
+  const outcome = await checkedComparison(source, 'without 1');
+  expect(contrastOf(outcome)).toEqual(['Node 3 has not caught up.', 'Node 3 has every committed entry.']);
+  expect(outcome.cells('Repair')).toEqual([]);
+  expect(contrastOf(await checkedComparison(source, 'without 2'))).toBeUndefined();
 });

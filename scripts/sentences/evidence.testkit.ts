@@ -15,9 +15,14 @@ export const hasCommitted = (node, entry) => node.log.snapshot.index >= entry.in
 
 const changesKey = (changes) => changes?.map(({ type, nodeId }) => `${type} ${nodeId}`).join();
 
-function kindOf(command) {
+function demotedBy({ node, changes: [change, another] }, nodes) {
+  const isDemotion = change?.type === 'ConfChangeAddLearnerNode' && another === undefined;
+  return isDemotion && nodes[node - 1].conf.voters.includes(change.nodeId) ? change.nodeId : undefined;
+}
+
+function kindOf(command, nodes) {
   if (command.type === 'request') return { type: command.op.type === 'get' ? 'read' : 'write', op: command.op };
-  if (command.type === 'conf-change') return { type: 'change', changes: command.changes };
+  if (command.type === 'conf-change') return { type: 'change', changes: command.changes, demotes: demotedBy(command, nodes) };
   return command.type === 'transfer-leader' ? { type: 'transfer', to: command.to } : undefined;
 }
 
@@ -70,9 +75,9 @@ export class Evidence {
     }
   }
 
-  #readCommand({ event: { command, note }, number: step, calls }) {
+  #readCommand({ event: { command, note }, number: step, calls, nodes }) {
     if (note === undefined) this.commands.push({ step, command });
-    const kind = kindOf(command);
+    const kind = kindOf(command, nodes);
     if (kind === undefined) return;
     const call = calls.find(({ askedIn }) => askedIn === step)?.call;
     this.requests.push({ step, node: command.node, kind, call, note, name: requestName({ kind }, EN), label: requestLabel({ kind }, EN) });

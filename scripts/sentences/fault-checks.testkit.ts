@@ -43,14 +43,19 @@ const WAS_ABSENT = {
   down: (_, node) => node.health === 'down',
   paused: (_, node) => node.paused,
   'cut off': (run, node, leader) => isCut(run, leader.id, node.id),
-  unavailable: (run, node, leader) => !exchanges(run, leader, node, 'MsgApp') || node.term > leader.term,
+  stopped: (_, node) => node.health === 'stopped',
+  'behind a faulty link': (run, node, leader) => runs(node) && !exchanges(run, leader, node, 'MsgApp'),
+  'in a later term': (_, node, leader) => node.term > leader.term,
 };
 
-function wasNotNeeded(run, request, ids, cause) {
+const NOT_NEEDED = `${NODES}, which (?:was|were) (${Object.keys(WAS_ABSENT).join('|')})`;
+
+function wasNotNeeded(run, request, text) {
+  const absences = [...text.matchAll(new RegExp(NOT_NEEDED, 'g'))].flatMap(([, ids, cause]) => numbersIn(ids).map((id) => ({ id, cause })));
   return run.commitsOf(request).some(({ step, node }) => {
     const leader = run.node(node, step);
-    const isAbsent = (id) => WAS_ABSENT[cause](at(run, step), run.node(id, step), leader);
-    return numbersIn(ids).every(isAbsent) && isMajority(leader.conf, (id) => !numbersIn(ids).includes(id));
+    const isAbsent = ({ id, cause }) => WAS_ABSENT[cause](at(run, step), run.node(id, step), leader);
+    return absences.every(isAbsent) && isMajority(leader.conf, (voter) => absences.every(({ id }) => id !== voter));
   });
 }
 
@@ -131,7 +136,7 @@ export const FAULT_CHECKS = [
   ],
   [
     'scenes.reason.notNeeded',
-    `the leader did not need ${NODES}, which (?:was|were) (${Object.keys(WAS_ABSENT).join('|')})`,
+    `the leader did not need ((?:${NOT_NEEDED}(?:, or |$))+)`,
     ofNamedRequest(wasNotNeeded),
   ],
   [

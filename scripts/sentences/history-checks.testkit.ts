@@ -82,11 +82,11 @@ function isCaughtUp(run, node) {
   );
 }
 
-/** Returns true if the node passes for some command of the range that can have brought it back. */
+/** Returns true if the node passes at the start of the range, or for some command of it that can have brought it back. */
 function sinceReturn(run, node, passes) {
   const touches = ({ step, command }) =>
     /^(restart|resume)$/.test(command.type) ? command.node === node.id : run.frames[step].links !== run.frames[step - 1].links;
-  return run.commands.some((each) => each.step > run.from && touches(each) && passes(each.step));
+  return passes(run.from) || run.commands.some((each) => each.step > run.from && touches(each) && passes(each.step));
 }
 
 /** Asks the running nodes that have committed the most. */

@@ -5,7 +5,7 @@ export const NODE = String.raw`node (\d+)`;
 export const NODES = String.raw`(nodes? \d+(?:(?:, | and |–)\d+)*|\d+ nodes)`;
 export const NUMBER = String.raw`(\d+)`;
 /** A request's name, or a write in a log. */
-export const NAME = String.raw`(\S*=.*?|the (?:read|deletion|addition|removal|update) of .*?|the membership change|entry \d+)`;
+export const NAME = String.raw`(\S*=.*?|the (?:read|deletion|addition|removal|update|demotion) of .*?|the membership change|entry \d+)`;
 export const SHARE = String.raw`(\d+) of (\d+) (?:new and (\d+) of (\d+) old )?voters`;
 export const MAJORITY = String.raw`(?:a majority is (\d+)|each needs a majority)`;
 

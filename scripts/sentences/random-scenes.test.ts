@@ -6,9 +6,11 @@ import { commandScenesOf, sceneRows, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { DEMONSTRATIONS, withScenes } from '../../src/view/step/scenes/demonstrations.testkit.ts';
 import { MOST_LETTERS } from '../../src/view/step/scenes/reasons/scope.ts';
+import { keyEventSentences, stepClauses } from '../../src/view/step/step-text.ts';
 import { failedSinceLeader } from './cause-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { improvisedRun, runOf } from './random-runs.testkit.ts';
+import { replicationRun } from './replication-runs.testkit.ts';
 import { subtleRun } from './subtle-runs.testkit.ts';
 import { problemsOfText } from './verify.testkit.ts';
 
@@ -16,13 +18,30 @@ const seeds = (count) => Array.from({ length: sampleSize(10 * count, count / 2) 
 
 const rowsOf = (run, end) => sceneRows(run, commandScenesOf(run).all(), end, EN);
 
+/** A scene without other news may quote a paused step, whose sentences sentences-against-frames.test.ts checks, or the rule at work. */
+function isSaidByStep(run, { from, to, leadersInRange }, sentence) {
+  if (leadersInRange.length > 1) return false;
+  const isRule = EN.story.rule.consistency.includes(sentence);
+  return Array.from({ length: to - from }, (_, offset) => from + 1 + offset).some((step) => {
+    const { facts } = run.frame(step);
+    if (isRule) return facts.some(({ type }) => type === 'AppendRejected' || type === 'ConflictFound');
+    const snapshots = facts.flatMap(({ type, snapshot }) => (type === 'SnapshotTaken' ? snapshot.index : []));
+    const words = [
+      ...Object.values(stepClauses(run, step, EN)),
+      keyEventSentences(run, step, EN).headline,
+      ...snapshots.map((index) => EN.events.snapshotTaken(run.frame(step).event.node, index)),
+    ];
+    return words.some((each) => typeof each === 'string' && each.includes(`${sentence}.`));
+  });
+}
+
 function problemsOfRow(run, { first, last, step, result: { headline, reason, furtherNews } }) {
   // Under a violation, the reason consists of the summary's lines, which random-runs.test.ts checks.
   const isSafe = run.frame(step).violations.length === 0;
   const text = [headline, isSafe && reason, furtherNews].filter(Boolean).join(' ');
   const evidence = new Evidence(run, isSafe ? first.start - 1 : 0, step);
   Object.assign(evidence, { text, subjects: evidence.requests, next: run.frame(Math.min(run.ownCommands.head(), step + 1)) });
-  const problems = problemsOfText(evidence, text);
+  const problems = problemsOfText(evidence, text).filter((problem) => !isSaidByStep(run, evidence, problem.replace(/^[^:]*: /, '')));
   if (isSafe && (lettersOf(reason ?? '') > MOST_LETTERS || reason?.split('. ').length > 2)) problems.push(`Too long: ${reason}`);
   if (/(?:is|are) committed, and .* (?:is|are) committed/.test(headline)) problems.push(`Repeats its verb: ${headline}`);
   const failures = isSafe && /^No leader after (\d+)/.exec(headline)?.[1];
@@ -35,6 +54,7 @@ test.each([
   ['with every fault', runOf, 210],
   ['that are improvised', improvisedRun, 96],
   ['with faults of links and disks', subtleRun, 88],
+  ['with stalled followers and repaired logs', replicationRun, 64],
 ])(
   'in runs %s, every scene is true, and is the same whether its run was watched or opened whole',
   (_, makeRun, count) => {

@@ -9,6 +9,7 @@ import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { FAULT_CHECKS } from './fault-checks.testkit.ts';
 import { HISTORY_CHECKS } from './history-checks.testkit.ts';
+import { REPAIR_CHECKS } from './repair-checks.testkit.ts';
 import { REQUEST_CHECKS } from './request-checks.testkit.ts';
 import { SCENE_CHECKS } from './scene-checks.testkit.ts';
 import { STATE_CHECKS } from './state-checks.testkit.ts';
@@ -23,6 +24,7 @@ export const CHECKS = [
   ...SCENE_CHECKS,
   ...FAULT_CHECKS,
   ...CAUSE_CHECKS,
+  ...REPAIR_CHECKS,
 ].map(([keys, pattern, passes]) => ({
   keys: keys.split(' '),
   pattern: new RegExp(`^${pattern}$`, 'i'),

@@ -82,6 +82,6 @@ export class Returns {
 }
 
 /** Returns true if the node's log or its snapshot has the committed entry. */
-function covers({ log }: NodeView, { index, term }: EntryId): boolean {
+export function covers({ log }: NodeView, { index, term }: EntryId): boolean {
   return index <= log.snapshot.index || entryAt(log, index)?.term === term;
 }

@@ -35,7 +35,18 @@ export const LABEL_SIZE = 12;
 const MAX_WRITE_WIDTH = 80;
 
 /** Returns undefined for a moment that has no mark. `state` is the moment's frame. */
-export function markOf({ type, frame, parts }: Moment, state: Frame, text: Catalogue): TimelineMark | undefined {
+export function markOf(moment: Moment, state: Frame, text: Catalogue): TimelineMark | undefined {
+  return markOfType(moment, state, text) ?? markOfChoice(moment, text);
+}
+
+/** In Manual, a delivery or a timeout is marked at the step that it has caused. */
+function markOfChoice({ frame, parts }: Moment, { timeline: { marks } }: Catalogue): TimelineMark | undefined {
+  const chosenBy = parts[0]?.chosenBy;
+  if (chosenBy === undefined) return undefined;
+  return chosenBy === 'timeout' ? { type: 'act', frame, label: marks.timeout } : { type: 'message', frame, label: marks.deliver };
+}
+
+function markOfType({ type, frame, parts }: Moment, state: Frame, text: Catalogue): TimelineMark | undefined {
   const words = text.timeline.marks;
   const first = parts[0] as Happening;
   const isOneNode = parts.every(({ node }) => node === first.node);

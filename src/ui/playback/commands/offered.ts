@@ -2,15 +2,14 @@
 
 import type { NodeId } from '#raft';
 import type { Command } from '#sim';
-import { readCommand, writeCommand } from '../../actions/client-commands.ts';
 import { useSetup } from '../../session-context.tsx';
 import { isAllowed } from '../../state/allowed-commands.ts';
 import { useChallengeRule } from '../../state/stage-scene.ts';
 
 /** An example of each kind of command. */
 const EXAMPLES = {
-  write: (node) => writeCommand(node, []),
-  read: (node) => readCommand(node, []),
+  write: (node) => ({ type: 'request', node, op: { type: 'put', key: 'x', value: '' } }),
+  read: (node) => ({ type: 'request', node, op: { type: 'get', key: 'x' } }),
   steady: () => ({ type: 'write-every', micros: 0 }),
   crash: (node) => ({ type: 'crash', node }),
   restart: (node) => ({ type: 'restart', node }),

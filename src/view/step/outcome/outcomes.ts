@@ -5,7 +5,7 @@ import { consequenceAt } from '../manual/consequence.ts';
 import { sceneSubject } from '../scenes/findings.ts';
 import { announcementAt } from '../scenes/first-commands.ts';
 import { toldOutcomeAt } from '../scenes/scene-outcome.ts';
-import { lostWriteOf } from './headline.ts';
+import { lostWritesOf } from './headline.ts';
 import { standingOutcomeStep } from './outcome-at.ts';
 import { hasEnded, outcomeSearch } from './search.ts';
 import { withOutcome } from './with-outcome.ts';
@@ -17,7 +17,7 @@ export const OUTCOMES = {
   standingStep: standingOutcomeStep,
   search: outcomeSearch,
   hasEnded,
-  lostWrite: lostWriteOf,
+  lostWrites: lostWritesOf,
   commitAt,
   consequenceAt,
   announcementAt,

@@ -52,10 +52,30 @@ export const LINKS = {
     '#v1/RY6xCsIwFEX_5c5vaNJ2ebP4BYJDyBBq1FBtysuLICX_Lu3ieDmHw92wgCF1AaGADWECb_hkjVLAPeEVgyzHMARN01yuIek5yymVGaxSI-GepOglvWOuWsDOjB1Z25EdOt8IAezc2NEG_a4RjElCeYKw5FsEm-bJmT9dg2jSlPdTD8l13ZPO0nBovffN-_YD?step=59',
   'manual-tour':
     '#v1/XY7LCsIwEEX_ZdbpIq2i5FdKFyEdtJiXeRRLyb87QSXS3XDv4czdwYIAJbXpUKNKi7PAIILgnIECsRcGEsQ4nq9sh7R5JNxIm6UmjmCRQsYysZG3PuAzY0wEWDdTMBDpyfXrfa7dAze6X3StUueaX6BUU99MM-plxUCMwRjljbITr8zwxwTnO6k1HFaoIOO9bTi0aTHoctvYH62fz1_xVN4?step=95',
+  'repair-by-hand':
+    '#v1/tVPLTsMwEPwVtGcjJSWh4HMFn8AhysFqlmDVj2A7gSryv7NJKxVBJZsDt8nOY6XxZgYDHJ7lhOZG2d4DAw-8ZLAHPsNkAzr6vmMQ5P7gX4QMT9btpD8AD25EBv1iBd7MgCY4iX7FZNNkiy07w5qtYcALirZay7DCzn6Q-VUoj5Fdj2BXYPVfwfWfgkkrVG-dDG9kgEEM6CDSkPY0xRJ6HCgAtDCjUFStNafayNlUFz5IjXYMJDC2w1NvzebCd6ioZUe8Ru9FT7MyLdmkJRmLqrSkTkvu05JtWvKQljxmVFdkaDL6LTMKLnOe8mfFDt9H9N_OgQ5nWH7HMz-sp3LAI-FPQpNQ4zLfQlySyl_bboVSENs2fgE?step=4',
+  'snapshot-pending':
+    '#v1/rdKxTsMwEAbgd_lnI8VJSotnyhOAGKIMxr0qVqgd7HNEFOXdURpEgQGGdPV_99mn8wgHhZAcBCKUFDBQI3rPFCJUIcDWtPFZW37w4d7GFopDIoHodBcbz_uewnCuNJpN89TtHQdLC3a0IfKjPZFPHKEquclEnmciL7N6EtBQVVXsxAgeOoKCCTo2EHD-QFDFVItqW1ziQG-JIn8VSAHfze_9zLs0Zy0NUHiHQK9f03wuMc2UzNZT-fWo4npUuVB366XNIu22F-qUmG6ORIcXbdofoFs-w3lN5fe7I-vAv_b495b_a89LuX6423m4evoA?step=488',
+  'window-full':
+    '#v1/rdBPS8NAEAXw7_LOI-RPRZ2bIKKHXkTwEHLYNpNmySYbdyelJeS7S1JR7_U4b-D3hpnQgxHGHoQITgl78ISjVwkRnBPU7tv4Yaw--_BkYwvWMAqhM6fXvnb20Og2HiI4I9Q2RH23nfhRI7hIbxPKsoSyTVLOBAMuivyeJuh5EDBq61QCCHXw3aXNr0fsvDbg2rgohCr4AVxgGw-Pw_AmcQAtw4uYoDsxukYlofGuAhflXFLxcPdbE-RzlKgg9L6StWARf_bDuOxaOYNxAuFo3LjkKeaFSvPrqez_qPybSq6nNhcqS_48qxHjboxzmMty_gI?step=171',
+  'snapshot-released':
+    '#v1/rdPBboMwDAbgd_nPPpBQVprzuifYtAPqIaLeQG0Ji021quLdJwraWu0I19j65OR3rmjgELsGBIEzhBLuinNQjgKXErQuD_Lua30J8bmWA5zGjgnS-FaqoNszx8uts_RaVm_tttFY84h91FH0tT5x6FTgCpMlZG1CdpXseoKHK4o0pyv00jIcyuilAqEJe4ZL-x0V6_SvHPmrY9HfBkMI7TDvVG-7oXbgCxy-QTj7YzecG_QDZZL5lF2OSpejViO1mS9lo5Sv7ylRH_UxlrvQqnDcg3BiEf_JcNaa272snT_O03JvtJ6oBabKJ8rMpzYTlS2w5clkpQ9f5she-F8-u_4H?step=569',
+  'old-request-released':
+    '#v1/pY7NisJAEITfpc59SCZ62D7LPsHCHkIOg7Y65Gdmp3tkJeTdJSII4s1rVfF9NWMCI5cJBAXXhD14xiWaZAU3BAv7Xn99sO-Yd0F7sOUihGPIaj9hlFhMwW29rci5itym6gh-OMUc7DyCkXySjIXgwW3rvmiGXZOsXvkrogbCFA9y18e0-h99KmvXyxWMfxAufihrXmNZOmrrJ-kchwMIo6j6k4Dd5j5wzecy95C57ees5i1rEK_y-r5bbg?step=410',
+  'snapshot-taken':
+    '#v1/rZHLboMwFET_ZdZegCEh8brpF7TKArGwqCssWkx9r1EQ4t8rHi3Zw9YzOjp3PKCBgg8NBAgqFiihBnSOjSeoRIBtWdNdW351_sVSDcU-GAFqdEuV41tnfD83S81l9d7eGvbWLLBP64nf7LdxgQkqj0-RkDISMo2KUUBD5XlyEQO4b80kYn6CIYZA4z7MjHDtJLTmbZiy2vRQeECg019heo8xjoXI42Q_Si4oGe1HJatVet5Yf7NtsLki5VYpvabqP5dTnh1wWLrYHLD2ab3rgInOK0ruR2XHWV0W1HU_6bqOnj2jiLXn5w8uxl8?step=224',
+  'two-refusals':
+    '#v1/rY5BasMwEEXv8tdTsOS0CbMuPUEhC-OFcCZUOLXc0SgkGN-9iIak-3Y77_PeLJjA0DKBkMGOMIAXnJOJZnBLsDiMeR-ivSV9jXkEmxYhHKNme4-fkoplcOeeG_K-Ib9p-pUQwF3X7miBXWcBY9CQP0CY0kHAfu2p27YPrPJVJNt94Ahprq_c-FwqG-UKxgWEcziVendYq2rnHirTMOWj6NNJwkH0t9LSLf0PZf9TdpuXv7va6urXbw?step=206',
+  'demotion':
+    '#v1/pZC9asMwFIXf5cwKWHZDg7aQEiiUToEOxoOwr1thR3Klq9Bg_O5FceskdOx6_vg4IywUfLQQCFBSoIYacXJMPkAVAmzqLrxpw3vnn0zooNhHEmiND3wwR3KRA1Qp15nI80zkD1k1CWiosiw2YgSfB4LCoGMgCFjXEFQxVaJ8LK62p89IgZeAFHBDQvmtx-R1dIbCFwROuo9Jl5jS1EZep2pn21X9oe073c7NSkJdkjtn291F3jbNC2lvyb-m_Fx7bmZQsNc2GDbO3pUOi7yN7BKUhGp1Hygh3RBd-i35VU-6IX9Lxe7nDLn-_xn53zM8hXi8-72avgE?step=205',
+  'two-writes-discarded':
+    '#v1/jdBBDoIwEAXQu8x6SCwtir0KYdFgo8RKK7REQnp3p4GoGwy7n-mfl2Zm6EBCo8wj00Y3vrUdIAwgGUNoQM4RQYGsqqLEGfzkNNWd6n27Vq-9DW5IDY6ixophjkVdR4qCf1d6_Qx68LTQ2QsNOIJ1xH_IkN7ueqL8ojQqE9L8BDFR7LhNFTupcqFysU2JndR5_dUfiu2k2GGx-M-xblqZTBkDkQ75Bg?step=217',
+  'read-overwritten':
+    '#v1/nY7NisJAEITfpc7tIXoQ-7zsK-wheGhME4dMZmbnJygh7y6DYsQFD3utj6r6ZjgwYnEgJHBDOIFnTD5rTOAdIZvTkH7E5G8fv0wawDkWJYjtfTT5PIIRJGjEQhBw2-5oRr4GBWMUV8SC4N29txypbVaezai-ZBCc7xS8rXy78k6tmTRuxFpUdFhR1N-i6aVK8KG6P3ivlQ16BeOC5e24iz48Vz8INf8Xat6EQnkVIkxiS833f-XuJyCMmpL0dezwUeS43AA?step=31',
 };
 
 /** Plays a link past its last command, until the run has settled. */
-function linkedRun(fragment) {
+export function linkedRun(fragment) {
   const { scenario, step = 0 } = decodeLink(fragment, presetScenario).value;
   const world = new LocalRun(scenario.cluster, scenario.seed, WITH_PROGRAMS);
   Array.from(replayInSteps(world, scenario, Math.max(step, framesOfActs(scenario))));
@@ -115,7 +135,7 @@ export const drop =
   (type, ...receivers) =>
   ({ flights }) =>
     flights
-      .filter(({ status, message }) => status === 'flying' && message.type === type && receivers.includes(message.to))
+      .filter(({ status, message }) => status !== 'lost' && message.type === type && receivers.includes(message.to))
       .map(({ id }) => ({ type: 'drop', message: id }));
 
 export const slowDisk =
@@ -134,6 +154,12 @@ export const slowNetwork =
   (latency) =>
   ({ nodes }) =>
     nodes.flatMap(({ id: from }) => nodes.slice(from).map(({ id: to }) => ({ type: 'link', from, to, both: true, latency })));
+const manual = () => ({ type: 'manual', on: true });
+const heartbeat = (frame) => ({ type: 'timeout', node: leader(frame) });
+const reportUnreachable = (peer) => (frame) => ({ type: 'report-unreachable', node: leader(frame), peer });
+const NO_FILTER = { type: 'filter', drop: [], hold: [] };
+const COMPACTING = { snapshotEvery: 3, catchUpEntries: 1 };
+const FOUR_WRITES = [1, 2, 3, 4].map((value) => write(value));
 const ALL = [1, 2, 3, 4, 5];
 const PAPER = { algorithm: 'paper' };
 /** Shorter than any election timeout, but long enough for a request to be answered. */
@@ -175,6 +201,14 @@ const SCRIPTS = {
   'two-faults-at-once': [{}, [onLinksTo({ type: 'link', loss: 900 }, 2), onLinksTo({ type: 'cut' }, 1)]],
   'full-disk': [{ segmentBytes: 256 }, () => ({ type: 'disk-capacity', node: 3, bytes: 0 }), write(7), write(8)],
   'slow-disks-and-high-latency': [{ voters: 3 }, [slowDisk(400_000, 1, 2, 3), slowNetwork(160_000), crashLeader]],
+  'entries-dropped': [{}, onLinksTo({ type: 'filter', drop: ['MsgApp'], hold: [] }, 1), write(7)],
+  'entries-held': [{}, onLinksTo({ type: 'filter', drop: [], hold: ['MsgApp'] }, 1), write(7), onLinksTo(NO_FILTER, 1)],
+  'snapshots-dropped': [COMPACTING, crash(1), FOUR_WRITES, [onLinksTo({ type: 'filter', drop: ['MsgSnap'], hold: [] }, 1), restart(1)]],
+  'snapshots-held': [COMPACTING, crash(1), FOUR_WRITES, [onLinksTo({ type: 'filter', drop: [], hold: ['MsgSnap'] }, 1), restart(1)]],
+  'follower-probed': [{}, manual, reportUnreachable(1), [write(7), drop('MsgApp', 1)], write(8)],
+  'commit-by-heartbeat': [PAPER, manual, write(7), heartbeat],
+  'catch-up-by-heartbeat': [PAPER, manual, [write(7), drop('MsgApp', 1)], heartbeat],
+  'two-kinds-of-absence': [{}, [crash(1), pause(2)], write(7)],
   'partition-paper': [PAPER, isolateLeader, write(7, 3), read(1), heal],
 };
 

@@ -43,8 +43,10 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     noLongerVoter: (node) => `${ref.node(node)} 已不是投票成员，因此退位`,
     resent: (node, index, write) => `${refer('entry', [index], write)} 被重发，${ref.node(node)} 将其追加`,
     noQuorum: (node) => `${ref.node(node)} 失去多数派并退位`,
-    discarded: (what, others) => (others === 0 ? `${what} 被丢弃` : `${what} 和另外 ${others} 个写入被丢弃`),
+    discarded: (what, others, areWrites) =>
+      tight(others === 0 ? `${what} 被丢弃` : `${what} 和另外 ${others} 个${areWrites ? '写入' : '请求'}被丢弃`),
     repair: (ids) => `${nodes(ids)}覆盖冲突的条目`,
+    backOff: (node, follower, next) => `${ref.node(node)} 把${ref.node(follower)} 的 nextIndex 降为 ${next}`,
     installed: (node) => `${ref.node(node)} 安装快照`,
     configuration: (voters, learners, joint) =>
       joint

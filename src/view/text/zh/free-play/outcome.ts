@@ -83,6 +83,15 @@ export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
   behind: (leader, ids) => tight(`${ref.node(leader)} 是领导者，${some(ids)} 落后。`),
   lag: (ids, cause, lacksEntries, commit) =>
     tight(`${some(ids)} ${LAGS[cause]}${lacksEntries ? `缺少已提交的${ref.entry(commit)}` : `还不知道${ref.entry(commit)} 已提交`}。`),
+  stalled: {
+    dropsEntries: (leader, id) => `从${ref.node(leader)} 到${ref.node(id)} 的链路会丢弃 AppendEntries。`,
+    holdsEntries: (leader, id) => `从${ref.node(leader)} 到${ref.node(id)} 的链路会拦截 AppendEntries。`,
+    dropsSnapshots: (_leader, id) => `${ref.node(id)} 需要快照，但它的链路会丢弃快照。`,
+    holdsSnapshots: (_leader, id) => `${ref.node(id)} 需要快照，但它的链路会拦截快照。`,
+    snapshot: (leader, id) => `得知快照的结果之前，${ref.node(leader)} 不会向${ref.node(id)} 发送条目。`,
+    window: (_leader, id) => `${ref.node(id)} 的窗口已满，所以它收不到条目。`,
+    probe: (leader, id) => `${ref.node(leader)} 正在探测${ref.node(id)}，收到它的响应之前不再发送条目。`,
+  },
   joint: '成员变更停留在联合共识阶段。',
   jointStays: '在下一次变更退出联合配置之前，每个决定都需要两个多数派。',
   removed: (node) => `${ref.node(node)} 已被移除，却仍在充当领导者。`,

@@ -1,0 +1,77 @@
+/** A replay in Manual tells what each delivery has caused. After an intended change, run this file with `-u` and read the diff. */
+import { expect, test } from 'vitest';
+import { sampleSize } from '#testkit/sample';
+import { EN } from '#view/text';
+import { markOf } from '#view/timeline';
+import { figure7ByHand, generatedRun, replayOf } from './by-hand.testkit.ts';
+
+test.each([
+  ['figure-7-by-hand', {}],
+  ['figure-7-by-hand-paper', { algorithm: 'paper' }],
+])('%s has its stored transcript', async (name, options) => {
+  const { shown } = await replayOf(figure7ByHand(options));
+  const lines = shown.flatMap(({ headline, lines }) => [headline, ...[...lines].map((line) => `    ${line}`)]);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`transcripts/${name}.txt`);
+});
+
+/** Returns the headlines that the frames call for, for the rejections and the lowerings of nextIndex that were delivered by hand. */
+function repairsByHand(frames) {
+  return frames.flatMap(({ event, facts, nodes, number }) => {
+    const previous = frames[number - 1];
+    if (event.type !== 'deliver' || previous.event.command?.type !== 'deliver') return [];
+    if (facts.some(({ type }) => type === 'AppendRejected')) return new RegExp(`^Node ${event.node} rejects`);
+    const { from, reject } = event.flight.message;
+    const [was, is] = [previous.nodes, nodes].map((all) => all[event.node - 1].progress.find(({ id }) => id === from)?.next);
+    return reject && is < was ? new RegExp(`^Node ${event.node} lowers nextIndex for node ${from} to ${is}$`) : [];
+  });
+}
+
+test('generated replays show every rejection and every lowering in order, and never name a mere delivery', async () => {
+  let told = 0;
+  for (let seed = 0; seed < sampleSize(60, 6); seed += 1) {
+    const run = generatedRun(seed);
+    const { shown } = await replayOf(run);
+    const headlines = shown.filter(({ seconds }) => seconds >= 0.8).map(({ headline }) => headline);
+    expect(headlines.filter((headline) => /is delivered|is released/.test(headline)), `seed ${seed}`).toEqual([]);
+    let position = 0;
+    for (const pattern of repairsByHand(run.world.frames)) {
+      position = headlines.findIndex((headline, at) => at >= position && pattern.test(headline));
+      expect(position, `seed ${seed}: ${pattern}`).toBeGreaterThanOrEqual(0);
+      told += 1;
+    }
+  }
+  expect(told).toBeGreaterThan(6);
+}, 600_000);
+
+test('every delivery of a repair keeps a tick on the timeline', () => {
+  const { run, world } = figure7ByHand({ algorithm: 'paper' });
+  const ticks = run.moments().flatMap((moment) => markOf(moment, run.frame(moment.frame), EN)?.frame ?? []);
+  const commands = world.frames.filter(({ event }) => event.command?.type === 'deliver').map(({ number }) => number);
+  const hasTick = (step, position) => ticks.some((tick) => tick > step && tick < (commands[position + 1] ?? world.frames.length));
+  expect(commands.length).toBeGreaterThan(14);
+  expect(commands.filter((step, position) => !hasTick(step, position))).toEqual([]);
+});
+
+test('at the end of a run in Manual, Play says what to do instead, until the user moves on', async () => {
+  const { session } = (await replayOf(figure7ByHand({}))).desk;
+  const state = () => session.store.getState();
+  expect(state()).toMatchObject({ playing: false, isResumable: false, notice: null, cursor: state().head });
+  session.play(undefined, { isByUser: true });
+  expect(state()).toMatchObject({ playing: false, notice: { code: 'manual-waits' } });
+  await session.act({ type: 'deliver-all' });
+  expect(state().notice).toBeNull();
+});
+
+test('a paused replay can be resumed at any speed, until the user steps', async () => {
+  const { session, pass } = (await replayOf(figure7ByHand({}))).desk;
+  for (const byMeaning of [true, false]) {
+    session.setPlay({ byMeaning });
+    session.seek(10);
+    session.play(undefined, { isByUser: true });
+    await pass(16);
+    session.freeze();
+    expect(session.store.getState()).toMatchObject({ playing: false, isResumable: true });
+    session.previous();
+    expect(session.store.getState().isResumable).toBe(false);
+  }
+});
