@@ -130,13 +130,13 @@ test.describe('by touch', () => {
     await user.press('Write a');
     await expect(page.locator('[data-drops]:visible')).toHaveCount(0);
     await user.choose(1, 3);
-    await expect(user.cluster.button('Deliver all 4')).toBeVisible();
+    await expect(page.locator('[data-status="offered"]')).toHaveCount(4);
     for (const name of [/^Deliver: /, /^Drop: /]) {
       const { width, height } = await user.cluster.button(name).boundingBox();
       expect(Math.round(Math.min(width, height))).toBeGreaterThanOrEqual(44);
     }
     await user.press('Drop: ');
-    await expect(user.cluster.button('Deliver all 3')).toBeVisible();
+    await expect(page.locator('[data-status="offered"]')).toHaveCount(3);
     await user.choose(1, 2);
     await user.press('Deliver: ');
     await user.cluster.button('More').tap();

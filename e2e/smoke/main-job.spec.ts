@@ -40,10 +40,11 @@ test('a cluster elects, writes, loses a message and is partitioned; a reload and
 
   await test.step('a write is committed, although one of its messages is dropped', async () => {
     await click(/^Write/);
-    await expect(cluster.button('Deliver all 4')).toBeVisible();
+    await expect(page.locator('[data-status="offered"]')).toHaveCount(4);
     await press('Shift+J', 'd');
     await expect(cellsAt(2)).toHaveCount(1);
-    await click('Deliver all 3');
+    await expect(page.locator('[data-status="offered"]')).toHaveCount(3);
+    await click('Deliver all');
     await expect(committedAt(2)).toHaveCount(5);
   });
 

@@ -185,13 +185,13 @@ test('given entries that only one run commits are no detail, and the summaries c
 });
 
 test('an index that the runs commit differently is named with its terms, but another winner with the same log is a detail', async () => {
-  const change = 'without 1';
-  const rivals = givenFile(['firstTimeouts: 295 155 295'], ['1: 1 2', '2: 1 3', '3: 1'], ['at 10ms: crash 2', 'at 900ms: crash 3']);
+  const change = 'firstTimeouts 295 155 295';
+  const rivals = givenFile(['firstTimeouts: 155 295 295'], ['1: 1 2; term 3', '2: 1 3', '3: 1; term 3'], ['at 900ms: wait']);
   expect(contrastOf(await checkedComparison(rivals, change))).toEqual([
     'The committed entry 2 is from term 2 in this run.',
     'The committed entry 2 is from term 3 in this run.',
   ]);
-  expect(contrastOf(await checkedComparison(rivals.replace('2: 1 3', '2: 1 2'), change))).toBeUndefined();
+  expect(contrastOf(await checkedComparison(rivals.replace('2: 1 3', '2: 1 2; term 3'), change))).toBeUndefined();
 });
 
 test('a running follower that lacks a committed entry in only one run is no detail', async () => {

@@ -134,11 +134,7 @@ export const FAULT_CHECKS = [
     `(?:an )?acknowledgements? from ${NODES} (?:was|were) dropped`,
     ofNamedRequest((run, each, ids) => numbersIn(ids).every((id) => hasDroppedReply(run, each, id))),
   ],
-  [
-    'scenes.reason.notNeeded',
-    `the leader did not need ((?:${NOT_NEEDED}(?:, or |$))+)`,
-    ofNamedRequest(wasNotNeeded),
-  ],
+  ['scenes.reason.notNeeded', `the leader did not need ((?:${NOT_NEEDED}(?:, or |$))+)`, ofNamedRequest(wasNotNeeded)],
   [
     'scenes.reason.absent',
     `((?:${ABSENT_NODES}(?:, (?:and )?|$))+)`,

@@ -18,6 +18,11 @@ const isPausedIn = (state) => stalls(({ progress }) => progress.paused && progre
 const filtersSnapshot = (word) =>
   stalls(({ link, leader, follower }) => link[word].includes('MsgSnap') && lastEntryOf(follower).index < leader.log.snapshot.index);
 
+function beginsProbe(run, leader, id) {
+  const isProbed = (step) => run.node(leader, step).progress.find((peer) => peer.id === +id)?.state === 'StateProbe';
+  return run.commands.some(({ step }) => step > run.from && !isProbed(step - 1) && isProbed(step));
+}
+
 const arrivals = (run) => run.frames.slice(run.from + 1).filter(({ event }) => event.type === 'deliver');
 
 /** Returns the node of each rejection of AppendEntries for a log that does not match. */
@@ -56,6 +61,7 @@ export const REPAIR_CHECKS = [
   ['outcome.stalled.snapshot', `${NODE} sends ${NODE} no entries until it learns the result of its snapshot`, isPausedIn('StateSnapshot')],
   ['outcome.stalled.window', `${NODE}’s window is full, so it gets no entries`, withoutLeader(() => isPausedIn('StateReplicate'))],
   ['outcome.stalled.probe', `${NODE} is probing ${NODE}, and sends no more entries until it replies`, isPausedIn('StateProbe')],
+  ['scenes.clause.probes', `${NODE} has begun to probe ${NODE}`, beginsProbe],
   ['summary.repairs.rejected', REJECTED, hasRejected],
   ['summary.repairs.overwrote', `${NODES} overwrote conflicting entries`, hasOverwritten],
   [

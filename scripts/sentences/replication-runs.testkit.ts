@@ -33,7 +33,8 @@ function movesOf(run, pick) {
   const leader = () => leaderOf(head())?.id ?? 1;
   const follower = () => pick(head().nodes.filter(({ id }) => id !== leader())).id;
   const write = (round) => run.write(`${round}`);
-  const filter = (from, to, types) => run.give({ type: 'filter', from, to, both: false, drop: [], hold: [], [pick(['drop', 'hold'])]: types });
+  const filter = (from, to, types) =>
+    run.give({ type: 'filter', from, to, both: false, drop: [], hold: [], [pick(['drop', 'hold'])]: types });
   const onMessage = (type, flights) => flights.length > 0 && run.give({ type, message: pick(flights).id });
   const withStatus = (wanted) => head().flights.filter(({ status }) => status === wanted);
   const ofEtcd = [

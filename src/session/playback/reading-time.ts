@@ -4,6 +4,8 @@ import type { SessionState } from '../state/store.ts';
 
 /** A reader needs `start` seconds to find a headline, and reads `rate` letters a second. No headline stops playback for more than `most`. */
 const READING = { start: 0.6, rate: 18, most: 3.8 };
+/** A reader who has just seen a headline needs only this long for the same words with other numbers. */
+const REPEAT_SECONDS = 1.8;
 
 export type ShownText = Pick<SessionState, 'headlineLetters' | 'sentenceLetters'>;
 
@@ -15,7 +17,8 @@ function headlineSeconds(letters: number): number {
 export function readingSeconds(moment: Moment | null, { headlineLetters = 0, sentenceLetters = 0 }: ShownText): number {
   const least = moment === null ? 0 : MOMENTS[moment.type].hold;
   if (least === 0 && (moment !== null || headlineLetters === 0)) return 0;
-  return Math.max(least, headlineSeconds(headlineLetters)) + sentenceLetters / READING.rate;
+  const headline = moment?.parts[0]?.isRepeat ? REPEAT_SECONDS : headlineSeconds(headlineLetters);
+  return Math.max(least, headline) + sentenceLetters / READING.rate;
 }
 
 /** Returns the seconds for which a scene stays. `letters` counts its name and its note. */

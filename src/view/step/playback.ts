@@ -20,7 +20,9 @@ export function momentHeadline(run: NarratedRun, moment: Moment, text: Catalogue
   const ids = [...new Set(parts.map(({ node }) => node))].sort((a, b) => a - b);
   const summarize = (run.topics ?? TOPICS).map(({ summaries }) => summaries?.[moment.type]).find(Boolean);
   const summary = summarize?.({ run, parts, first, last, ids, text, headline: text.story.headline });
-  const brief = summary ?? stepClauses(run, last.frame, text).briefs?.[moment.type];
+  // A repair by hand ends at the entry from which the follower overwrites, and the short form would not name it.
+  const endsRepairByHand = moment.type === 'repair' && last.chosenBy !== undefined;
+  const brief = summary ?? (endsRepairByHand ? undefined : stepClauses(run, last.frame, text).briefs?.[moment.type]);
   return (brief ?? keyEventSentences(run, last.frame, text).headline).replace(FULL_STOP, '');
 }
 

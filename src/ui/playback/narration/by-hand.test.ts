@@ -15,10 +15,10 @@ test.each([
 });
 
 /** Returns the headlines that the frames call for, for the rejections and the lowerings of nextIndex that were delivered by hand. */
-function repairsByHand(frames) {
+function repairsByHand(frames, isScene) {
   return frames.flatMap(({ event, facts, nodes, number }) => {
     const previous = frames[number - 1];
-    if (event.type !== 'deliver' || previous.event.command?.type !== 'deliver') return [];
+    if (event.type !== 'deliver' || previous.event.command?.type !== 'deliver' || isScene(number)) return [];
     if (facts.some(({ type }) => type === 'AppendRejected')) return new RegExp(`^Node ${event.node} rejects`);
     const { from, reject } = event.flight.message;
     const [was, is] = [previous.nodes, nodes].map((all) => all[event.node - 1].progress.find(({ id }) => id === from)?.next);
@@ -32,9 +32,14 @@ test('generated replays show every rejection and every lowering in order, and ne
     const run = generatedRun(seed);
     const { shown } = await replayOf(run);
     const headlines = shown.filter(({ seconds }) => seconds >= 0.8).map(({ headline }) => headline);
-    expect(headlines.filter((headline) => /is delivered|is released/.test(headline)), `seed ${seed}`).toEqual([]);
+    expect(
+      headlines.filter((headline) => /is delivered|is released/.test(headline)),
+      `seed ${seed}`,
+    ).toEqual([]);
+    // A scene has a headline of its own, and the last step shows its paused sentences.
+    const isScene = (step) => step === run.world.head.number || shown.some(({ telling }) => telling.scene?.frame === step);
     let position = 0;
-    for (const pattern of repairsByHand(run.world.frames)) {
+    for (const pattern of repairsByHand(run.world.frames, isScene)) {
       position = headlines.findIndex((headline, at) => at >= position && pattern.test(headline));
       expect(position, `seed ${seed}: ${pattern}`).toBeGreaterThanOrEqual(0);
       told += 1;

@@ -39,13 +39,17 @@ export function figure7ByHand(options) {
   return deliverEach(run, ({ from, to }) => from === 7 || to === 7);
 }
 
-/** Three nodes with diverging logs elect a leader, which repairs them. Odd seeds use the paper's algorithm. */
+/**
+ * A leader is elected and replicates, in a random order and with some dropped and duplicated messages. Odd seeds use the paper's
+ * algorithm. In two runs of three, the logs diverge at the start.
+ */
 export function generatedRun(seed) {
   const random = new Random(seed, 3);
   const repeat = (term, most) => Array.from({ length: random.below(most + 1) }, () => term);
   const shared = [1, ...repeat(1, 1)];
   const terms = [[...shared, 4, ...repeat(4, 2)], [...shared, ...repeat(2, 3)], shared];
-  const run = manualRun(terms, seed % 2 === 1 ? { algorithm: 'paper' } : {}, seed).give({ type: 'timeout', node: 1 });
+  const run = manualRun(seed % 3 === 2 ? [shared, shared, shared] : terms, seed % 2 === 1 ? { algorithm: 'paper' } : {}, seed);
+  run.give({ type: 'timeout', node: 1 });
   for (let move = 0, moves = 10 + random.below(12); move < moves; move += 1) {
     const flights = deliverableFlights(run.world.head);
     const flight = flights[random.below(Math.max(1, flights.length))];

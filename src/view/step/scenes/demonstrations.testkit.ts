@@ -66,7 +66,7 @@ export const LINKS = {
     '#v1/rZHLboMwFET_ZdZegCEh8brpF7TKArGwqCssWkx9r1EQ4t8rHi3Zw9YzOjp3PKCBgg8NBAgqFiihBnSOjSeoRIBtWdNdW351_sVSDcU-GAFqdEuV41tnfD83S81l9d7eGvbWLLBP64nf7LdxgQkqj0-RkDISMo2KUUBD5XlyEQO4b80kYn6CIYZA4z7MjHDtJLTmbZiy2vRQeECg019heo8xjoXI42Q_Si4oGe1HJatVet5Yf7NtsLki5VYpvabqP5dTnh1wWLrYHLD2ab3rgInOK0ruR2XHWV0W1HU_6bqOnj2jiLXn5w8uxl8?step=224',
   'two-refusals':
     '#v1/rY5BasMwEEXv8tdTsOS0CbMuPUEhC-OFcCZUOLXc0SgkGN-9iIak-3Y77_PeLJjA0DKBkMGOMIAXnJOJZnBLsDiMeR-ivSV9jXkEmxYhHKNme4-fkoplcOeeG_K-Ib9p-pUQwF3X7miBXWcBY9CQP0CY0kHAfu2p27YPrPJVJNt94Ahprq_c-FwqG-UKxgWEcziVendYq2rnHirTMOWj6NNJwkH0t9LSLf0PZf9TdpuXv7va6urXbw?step=206',
-  'demotion':
+  demotion:
     '#v1/pZC9asMwFIXf5cwKWHZDg7aQEiiUToEOxoOwr1thR3Klq9Bg_O5FceskdOx6_vg4IywUfLQQCFBSoIYacXJMPkAVAmzqLrxpw3vnn0zooNhHEmiND3wwR3KRA1Qp15nI80zkD1k1CWiosiw2YgSfB4LCoGMgCFjXEFQxVaJ8LK62p89IgZeAFHBDQvmtx-R1dIbCFwROuo9Jl5jS1EZep2pn21X9oe073c7NSkJdkjtn291F3jbNC2lvyb-m_Fx7bmZQsNc2GDbO3pUOi7yN7BKUhGp1Hygh3RBd-i35VU-6IX9Lxe7nDLn-_xn53zM8hXi8-72avgE?step=205',
   'two-writes-discarded':
     '#v1/jdBBDoIwEAXQu8x6SCwtir0KYdFgo8RKK7REQnp3p4GoGwy7n-mfl2Zm6EBCo8wj00Y3vrUdIAwgGUNoQM4RQYGsqqLEGfzkNNWd6n27Vq-9DW5IDY6ixophjkVdR4qCf1d6_Qx68LTQ2QsNOIJ1xH_IkN7ueqL8ojQqE9L8BDFR7LhNFTupcqFysU2JndR5_dUfiu2k2GGx-M-xblqZTBkDkQ75Bg?step=217',
@@ -208,6 +208,7 @@ const SCRIPTS = {
   'follower-probed': [{}, manual, reportUnreachable(1), [write(7), drop('MsgApp', 1)], write(8)],
   'commit-by-heartbeat': [PAPER, manual, write(7), heartbeat],
   'catch-up-by-heartbeat': [PAPER, manual, [write(7), drop('MsgApp', 1)], heartbeat],
+  'follower-unreachable': [{}, reportUnreachable(1)],
   'two-kinds-of-absence': [{}, [crash(1), pause(2)], write(7)],
   'partition-paper': [PAPER, isolateLeader, write(7, 3), read(1), heal],
 };

@@ -32,7 +32,11 @@ function stepText(scope: SceneScope, step: FrameNumber): OwnText {
   if (event.type === 'command') {
     const taken = facts.find((fact) => fact.type === 'SnapshotTaken');
     if (taken !== undefined) return { headline: text.events.snapshotTaken(event.node, taken.snapshot.index), reason: firstThatFits(so) };
-    if (so !== undefined) return { headline: so, reason: stalledFollower(scope) };
+    if ('peer' in event.command) {
+      const { node, peer } = event.command;
+      const headline = text.summary.headline.sentence([text.scenes.clause.probes(node, peer)]);
+      return { headline, reason: stalledFollower(scope, (id) => id === peer) ?? firstThatFits(so) };
+    }
   }
   return { headline: result ?? keyEventSentences(run, step, text).headline, reason: firstThatFits(effect, because, so) };
 }
