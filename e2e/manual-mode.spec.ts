@@ -256,8 +256,11 @@ test.describe('on a phone', () => {
     await play.tap();
     await expect(play).toHaveAccessibleName('Pause');
     await play.tap();
-    await page.locator('[data-part="play"] + button').tap();
+    const step = page.locator('[data-part="play"] + button');
+    const place = await step.boundingBox();
+    await step.tap();
     await expect(deliverAll).toBeVisible();
+    expect(await step.boundingBox()).toEqual(place);
     await expect(play).toBeHidden();
   });
 });
