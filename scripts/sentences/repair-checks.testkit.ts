@@ -60,7 +60,7 @@ export const REPAIR_CHECKS = [
   ],
   ['outcome.stalled.snapshot', `${NODE} sends ${NODE} no entries until it learns the result of its snapshot`, isPausedIn('StateSnapshot')],
   ['outcome.stalled.window', `${NODE}’s window is full, so it gets no entries`, withoutLeader(() => isPausedIn('StateReplicate'))],
-  ['outcome.stalled.probe', `${NODE} is probing ${NODE}, and sends no more entries until it replies`, isPausedIn('StateProbe')],
+  ['outcome.stalled.probe', `${NODE} is probing ${NODE}, and sends further entries only after a reply`, isPausedIn('StateProbe')],
   ['scenes.clause.probes', `${NODE} has begun to probe ${NODE}`, beginsProbe],
   ['summary.repairs.rejected', REJECTED, hasRejected],
   ['summary.repairs.overwrote', `${NODES} overwrote conflicting entries`, hasOverwritten],
