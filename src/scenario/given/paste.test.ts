@@ -48,3 +48,32 @@ test.each([
 ])('%j gives %s', (text, result) => {
   expect(pasted(text)).toBe(result);
 });
+
+test.each([
+  '10 11 12\n(a) 2\n(b) 2 2\n(c) 2 4 4',
+  '10 11 12\nS1: 2\nS2: 2 2\nS3: 2 4 4',
+  '10 11 12\n2\n2 2\n2 4 4',
+  'Node,10,11,12\n1,2,,\n2,2,2,\n3,2,4,4',
+  '\t10\t11\t12\nS1\t2\nS2\t2\t2\nS3\t2\t4\t4',
+  'S1 2\nS2 2 2\nS3 2 4 4\nindex: 10 11 12',
+])('%j has its entries at the indexes 10 to 12', (text) => {
+  const { logs, filled } = parsePastedLogs(text);
+  const earlier = Array(9).fill(1);
+  expect(logs.map(({ entries }) => entries.map(({ term }) => term))).toEqual([[2], [2, 2], [2, 4, 4]].map((log) => [...earlier, ...log]));
+  expect(filled).toBe(9);
+});
+
+test.each([
+  ['0 1 2\n(a) 1\n(b) 1 1', 'out-of-range'],
+  ['0 1 2\n1\n1 1', 'out-of-range'],
+  ['63 64 65\n(a) 1\n(b) 1 1', 'out-of-range'],
+  ['1000 1001\nS1 1\nS2 1 1', 'out-of-range'],
+  ['index 10 12 13\nS1 1\nS2 1 1', 'not-consecutive'],
+  ['index 1 … 7\nS1 1\nS2 1 1', 'not-consecutive'],
+])('the index row of %j is %s', (text, indexes) => {
+  expect(parsePastedLogs(text)).toEqual({ ok: false, line: 1, indexes });
+});
+
+test('a first log whose terms count upwards stays a log', () => {
+  expect(pasted('2 3 4\n2 3\n1')).toBe('1: 2 3 4 / 2: 2 3 / 3: 1');
+});
