@@ -78,6 +78,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   const phone = await openOnPhone(browser, link);
   await expect(phone.getByRole('main')).toContainText(/Graded.*Due March 1, 2027Week 3Work <alone>\./);
   await phone.getByRole('textbox', { name: 'Student id' }).fill('007');
+  await phone.getByRole('textbox', { name: 'Name' }).fill('Ada');
   await button(phone, 'Begin').tap();
   await expect(button(phone, /Edit|Grade|Teach|Print/)).toHaveCount(0);
   await learn(phone).start.tap();

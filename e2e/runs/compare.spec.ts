@@ -182,21 +182,14 @@ test('before their first difference, both runs have the same caption', async ({ 
   }
 });
 
-test('a kept comparison is a slide of a lecture, and a picture of its handout', async ({ page }) => {
+test('an added comparison is a slide of a lecture, and a picture of its handout', async ({ page }) => {
   const cluster = await open(page, '#figure-8?versus=brokenRules');
   await showOutcomes(cluster);
-  await cluster.button('Keep as a slide').click();
-  await cluster.button('Kept. Edit the slide').click();
-  await expect(page).toHaveURL(/screen=create|#create/);
+  await cluster.button('Add to a lecture').click();
+  await cluster.button('Open the lecture').click();
+  await cluster.button('Edit the lesson').click();
   await expect(side(page, 1)).toBeVisible();
-  await header(page).teach.click();
-  await teach(page).newLecture.click();
-  await teach(page).addPart.click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /versus Raft/ })
-    .click();
-  await page.keyboard.press('Escape');
+  await page.goBack();
   await teach(page).openHandout.click();
   const picture = teach(page).handout.getByRole('img', { name: /versus Raft/ });
   await expect.poll(async () => decodeURIComponent(await picture.getAttribute('src'))).toMatch(/Leader completeness.*No violation/s);

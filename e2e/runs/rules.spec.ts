@@ -21,8 +21,9 @@ test('from a slide, two inputs open a rule, which can be kept and left', async (
   await expect(headline(page)).toHaveText(/^From now on/);
   await page.keyboard.press('End');
   await expect(headline(page)).toHaveText(/^Without CheckQuorum/);
-  await cluster.button('Keep as a slide').click();
-  await expect(cluster.button('Kept. Edit the slide')).toBeVisible();
+  await cluster.button('Add to a lecture').click();
+  await expect(page.getByText(/^Added as part 1 /)).toBeVisible();
+  await cluster.button('Done').click();
   await presenter(page).backToSlide.click();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
 });
@@ -73,15 +74,13 @@ test('a rule states its harm in an image and in the handout', async ({ page }) =
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(TWO_LEADERS);
   await page.keyboard.press('Escape');
 
-  await cluster.button('Keep as a slide').click();
-  await header(page).teach.click();
-  await teach(page).newLecture.click();
-  await teach(page).addPart.click();
-  await page.getByRole('dialog').getByRole('button', { name: savedVote.en.title }).first().click();
-  await page.keyboard.press('Escape');
+  await cluster.button('Add to a lecture').click();
+  await cluster.button('Open the lecture').click();
   await teach(page).openHandout.click();
-  const picture = teach(page).handout.getByRole('img').first();
-  await expect.poll(async () => decodeURIComponent(await picture.getAttribute('src'))).toMatch(/No violation.*Election safety/s);
+  const story = page.locator(`[data-story="${savedVote.id}"]`);
+  await expect(story).toContainText('Violated: Election safety');
+  await expect(story.locator('img')).toHaveCount(2);
+  await expect(teach(page).handout.getByText(savedVote.en.situation)).toHaveCount(1);
 });
 
 test('the rulebook leads to a rule at its harm', async ({ page }) => {

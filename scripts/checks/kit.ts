@@ -18,6 +18,7 @@ const SUPPORTED = [
 const SHARED = [
   'controls/etcd-only.tsx',
   'controls/screen-matrix.ts',
+  'controls/second-click.ts',
   'controls/manual-link.tsx',
   'controls/menu.tsx',
   'controls/segmented.tsx',
@@ -48,6 +49,7 @@ const INTERFACES = [
   'kit/ring.ts',
   'kit/rules.ts',
   'kit/run.ts',
+  'kit/run-to-lesson.ts',
   'kit/screens.ts',
   'kit/search.ts',
   'kit/shapes.ts',

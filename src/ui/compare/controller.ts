@@ -9,7 +9,7 @@ import type { Catalogue } from '#view/text';
 import { comparisonState, runWithoutScenes } from '../state/comparison.ts';
 import { sessionState } from '../state/run-state.ts';
 import { scenesOf } from '../state/scene.ts';
-import { shareScene } from '../state/stage-scene.ts';
+import { hasAuthor, shareScene, stageScene } from '../state/stage-scene.ts';
 
 /** `text` is the catalogue for notices. */
 const controllers = sessionState<{ readonly comparison?: Promise<Comparison> | undefined; readonly text?: Catalogue }>({});
@@ -29,7 +29,8 @@ async function create(session: Session): Promise<Comparison> {
     const { text } = controllers.get(session);
     session.store.setState({ notice: { code: 'no-comparison', detail: text ? fileProblemText(text, problem) : '' } });
   };
-  const comparison = new (await loadComparison())(session, { outcomeFinder: finderOf, findHarm: harmOf, onProblem });
+  const isLesson = (): boolean => hasAuthor(stageScene.get(session));
+  const comparison = new (await loadComparison())(session, { outcomeFinder: finderOf, findHarm: harmOf, isLesson, onProblem });
   shareScene(session, comparison.sessions[1]);
   comparison.store.subscribe(({ runs }) => comparisonState.set(session, { open: runs && { ...runs, comparison } }));
   for (const [position, own] of comparison.sessions.entries()) {

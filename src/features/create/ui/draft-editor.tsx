@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useRoute } from '#page/route.ts';
 import { oneOf, preference } from '#page/storage.ts';
-import { type Outline, readScenarioFile, withTitle } from '#scenario';
+import { BOOKMARKS_KEPT, type Outline, readScenarioFile, withTitle } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import type { CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
 import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
@@ -41,10 +41,10 @@ type Pane = (typeof PANES)[number];
 const TAB_KEY = 'flotilla/editor-tab';
 const preferredPane = preference(TAB_KEY, oneOf(PANES), 'cards');
 
-/** A challenge has no form, so it opens as source. Only a wide screen has room for both panes. */
-function usePane(isChallenge: boolean): readonly [Pane, (pane: Pane) => void] {
+/** A challenge has no form, and neither has a text that opens with an error, so both open as source. Only a wide screen has room for both panes. */
+function usePane(hasNoForm: boolean): readonly [Pane, (pane: Pane) => void] {
   const [chosen, setChosen] = useState<Pane>();
-  if (isChallenge && chosen === undefined) setChosen('text');
+  if (hasNoForm && chosen === undefined) setChosen('text');
   const isDesktop = useIsDesktop();
   const pane = chosen ?? preferredPane.get();
   const choose = (next: Pane): void => {
@@ -54,7 +54,8 @@ function usePane(isChallenge: boolean): readonly [Pane, (pane: Pane) => void] {
   return [pane === 'both' && !isDesktop ? 'cards' : pane, choose];
 }
 
-export function DraftEditor({ id }: { readonly id: string }) {
+/** `isCut`: the draft has just been made from a run with more scenes than it can hold. */
+export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut: boolean }) {
   const text = useWords(CREATE_WORDS);
   const { create: words } = text;
   const draft = useDraft(id);
@@ -66,8 +67,9 @@ export function DraftEditor({ id }: { readonly id: string }) {
   const sync = useStageSync(draft, analysis);
   const history = useOneHistory(draft, sync, analysis?.outline);
   const hasError = analysis !== undefined && analysis.outline === undefined;
+  const isNeverPlayed = hasError && outline === undefined && analysis.played.run === undefined;
   const isChallenge = analysis?.played.run?.start !== undefined;
-  const [pane, setPane] = usePane(isChallenge);
+  const [pane, setPane] = usePane(isChallenge || (hasError && outline === undefined));
   const panes = useIsDesktop() ? PANES : PANES.filter((each) => each !== 'both');
   const editor = useRef<CodeEditorHandle>(null);
   const goTo = ({ line, column }: Finding) => {
@@ -89,6 +91,12 @@ export function DraftEditor({ id }: { readonly id: string }) {
           <SaveStatus draft={draft} />
           <UndoButtons history={history} />
         </div>
+        {isCut && <Note role="status">{words.fromLink.cut(BOOKMARKS_KEPT)}</Note>}
+        {isNeverPlayed && (
+          <p className={styles.notice} role="status">
+            {words.unreadable}
+          </p>
+        )}
         {isChallenge && <Note>{words.challengeAbout}</Note>}
         <div className={styles.panes}>
           <div className={styles.cardsPane}>

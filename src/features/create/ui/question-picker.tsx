@@ -10,7 +10,7 @@ import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { type Offer, QUESTION_KINDS, type QuestionKind } from './offer.ts';
-import { multipleChoiceCard, offersOf } from './questions.ts';
+import { adviceOn, multipleChoiceCard, type Offers, offersOf } from './questions.ts';
 
 interface QuestionPickerProps {
   readonly onPick: (card: CardText, answerFrame?: FrameNumber) => void;
@@ -19,7 +19,7 @@ interface QuestionPickerProps {
 export function QuestionPicker({ onPick }: QuestionPickerProps) {
   const text = useWords(CREATE_WORDS);
   const { questions: words } = text.create;
-  const offers = useOffers();
+  const { offers, commandAfter } = useOffers() ?? {};
   const section = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list grows when its questions arrive.
   useEffect(() => void section.current?.scrollIntoView({ block: 'nearest' }), [offers === undefined]);
@@ -39,22 +39,18 @@ export function QuestionPicker({ onPick }: QuestionPickerProps) {
           <small>{words.free.about}</small>
         </button>
       </div>
-      <Note>
-        {offers === undefined
-          ? words.waiting
-          : text.screen.sentences(QUESTION_KINDS.flatMap((kind) => (kinds.includes(kind) ? [] : (words.missing[kind] ?? []))))}
-      </Note>
+      <Note>{offers === undefined ? words.waiting : text.screen.sentences(adviceOn(words, kinds, commandAfter))}</Note>
     </section>
   );
 }
 
 /** Undefined while the run plays, and until the questions about the step shown are known. */
-function useOffers(): readonly Offer[] | undefined {
+function useOffers(): Offers | undefined {
   const session = useSession();
   const text = useWords(CREATE_WORDS);
   const scenario = useSessionState(() => session.scenario());
   const step = useSessionState(({ playing, cursor, region }) => (playing ? undefined : `${cursor} ${region}`));
-  const [found, setFound] = useState<{ readonly step: string; readonly scenario: unknown; readonly offers: readonly Offer[] }>();
+  const [found, setFound] = useState<{ readonly step: string; readonly scenario: unknown; readonly offers: Offers }>();
   useEffect(() => {
     if (step === undefined) return undefined;
     // The delay skips the steps that the author only passes.

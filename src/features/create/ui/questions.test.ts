@@ -1,12 +1,14 @@
 /** Every question that Create offers has exactly one answer in the run, and it is the one that the explanation gives. */
 
+import '#testkit/page-features';
 import { expect, test } from 'vitest';
-import { addCard, EXPLANATION, outlineOf, questionsOf, runLesson, type Suggestion, suggestionsAt, writeOutline } from '#scenario';
+import { addCard, EXPLANATION, outlineOf, PRESETS, questionsOf, runLesson, type Suggestion, suggestionsAt, writeOutline } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { CREATE_EN } from '../text/en.ts';
 import { CREATE_ZH } from '../text/zh.ts';
 import { logOffersOf } from './log-questions.ts';
 import type { Offer } from './offer.ts';
+import { adviceOn } from './questions.ts';
 import { decisionOffersOf, offerOf } from './run-questions.ts';
 import { challengeTemplate, logsTemplate } from './templates.ts';
 
@@ -96,7 +98,7 @@ logs:
   7: 1 1 1 2 2 2 3 3 3 3 3
 `;
   const { frames, scenario } = played(source);
-  const offers = logOffersOf(EN, frames[0] ?? expect.unreachable(), scenario.cluster.given, scenario.cluster.algorithm);
+  const offers = logOffersOf(EN, frames[0] ?? expect.unreachable(), scenario.cluster);
   const answer = (subject: string) => answerTo(source, 0, offers.find((offer) => offer.subject === subject) ?? expect.unreachable());
   expect(offers[0]?.question.choices).toHaveLength(4);
   expect(answer('')).toEqual(['Nodes 2, 4 and 5']);
@@ -114,7 +116,7 @@ test.each([
   expect(runLesson(challengeTemplate(create)).ok).toBe(true);
   const source = logsTemplate(create);
   const { frames, scenario } = played(source);
-  const offers = logOffersOf({ create, language }, frames[0] ?? expect.unreachable(), scenario.cluster.given);
+  const offers = logOffersOf({ create, language }, frames[0] ?? expect.unreachable(), scenario.cluster);
   expect(offers.map((offer) => answerTo(source, 0, offer, language).length)).toEqual(offers.map(() => 1));
   expect(answerTo(source, 0, offers.find(({ kind }) => kind === 'possible') ?? expect.unreachable(), language)).toEqual([
     create.questions.yesNo[0],
@@ -129,4 +131,51 @@ test('on the paper’s algorithm, each node’s next decision can be asked', () 
     'Node 2: Deny, term 2',
     'Node 3: Grant, term 2',
   ]);
+});
+
+const UNEQUAL_LOGS = 'scenario: x\nlogs:\n  1: 1 2\n  2: 1 2\n  3: 1\n  4: 1\n  5: 1 3\nsteps:\n';
+
+test.each([
+  [['wait'], ''],
+  [['partition 5 | rest'], 'Suppose that the network heals. '],
+  [['crash 5'], 'Suppose that node 5 stays down. '],
+  [['pause 1', 'pause 2'], 'Suppose that nodes 1 and 2 resume. '],
+  [['cut 1 -> 2', 'pause 3', 'crash 4', 'crash 5'], 'Suppose that the network heals, node 3 resumes and nodes 4 and 5 stay down. '],
+])('after %j, the questions about logs begin with “%s”', (steps, premise) => {
+  const source = `${UNEQUAL_LOGS}  after 1ms: ${steps.join('\n  ')}\n`;
+  const { frames, scenario } = played(source);
+  const [electable, fate] = logOffersOf(EN, frames.at(-1), scenario.cluster);
+  expect(electable.question.text).toBe(`${premise}Which nodes can win the next election?`);
+  expect(fate.question.text).toBe(`${premise}Which future leaders will have entry 2 (term 2) of node 1?`);
+  for (const offer of [electable, fate]) expect(answerTo(source, frames.length - 1, offer)).toHaveLength(1);
+});
+
+test('in scene (c) of Figure 8, the entry that is later overwritten is safe only if node 5 stays down', () => {
+  const { frames, scenario } = played(PRESETS.find(({ id }) => id === 'paper-figure-8').text);
+  const textIn = (create, language) =>
+    logOffersOf({ create, language }, frames[37], scenario.cluster).find(({ subject }) => subject === create.questions.entry(2, 2)).question
+      .text;
+  expect(textIn(CREATE_EN, 'en')).toMatch(/^Suppose that .*5\)? stays down\. Which future leaders/);
+  expect(textIn(CREATE_ZH, 'zh')).toMatch(/^假设.*5\)? 一直宕机。/);
+});
+
+test('a premise that would make the question too long does not name the nodes', () => {
+  const rows = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((node) => `  ${node} (long label ${node}): 1${node > 5 ? '; down' : ' 2'}\n`);
+  const source = `scenario: x\nlogs:\n${rows.join('')}steps:\n  after 1ms: cut 1 -> 2\n  pause 1\n  pause 2\n  pause 3\n`;
+  const { frames, scenario } = played(source);
+  const [, fate] = logOffersOf(EN, frames.at(-1), scenario.cluster);
+  expect(fate.question.text).toMatch(/^Suppose that the network heals, paused nodes resume and crashed nodes stay down\. /);
+  expect(answerTo(source, frames.length - 1, fate)).toHaveLength(1);
+});
+
+test('a question about logs says that it assumes the rules which the run breaks', () => {
+  const { frames, scenario } = played(`${UNEQUAL_LOGS}  after 1ms: wait\n`);
+  const [electable] = logOffersOf(EN, frames.at(-1), { ...scenario.cluster, change: 'vote-for-any-log' });
+  expect(electable.question.text).toMatch(/^Suppose that Raft’s rules hold from now on\. /);
+});
+
+test('if a command hides the next election, the advice says that the command comes first', () => {
+  const { questions: words } = CREATE_EN;
+  expect(adviceOn(words, ['decision', 'committed', 'vote', 'log'])).toEqual([words.missing.winner]);
+  expect(adviceOn(words, ['decision'], 57)).toEqual([words.commandFirst(57), words.missing.committed]);
 });

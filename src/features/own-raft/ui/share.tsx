@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { linkForStudents } from '#page/student-address.ts';
-import { encodeLink, FILE_LIMIT, FRAGMENT_LIMIT, printWithRecording, type Scenario, SOURCE_LIMIT } from '#scenario';
+import { encodeLink, FRAGMENT_LIMIT, type Scenario, SOURCE_LIMIT, type StageView } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
@@ -30,21 +30,25 @@ export function Share() {
   // A change may have got its name after its run.
   const source = ofRun !== undefined && withoutName(ofRun) === withoutName(selected) ? selected : ofRun;
   const [result, setResult] = useState<{ readonly of: object; readonly text: string; readonly link?: string; readonly isCopied?: true }>();
-  const copy = async (included: string | undefined) => {
+  /** Returns undefined if the run or the code is too long for a link. */
+  const fragmentWith = async (included: string | undefined, view?: StageView): Promise<string | undefined> => {
     const scenario = withSource(session.portableScenario(), included);
-    const { cursor: step, bookmarks } = session.store.getState();
-    const fragment = await encodeLink({ scenario, step, bookmarks }, () => undefined);
-    if (fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT) return setResult({ of: setup, text: words.tooLong });
+    const { cursor: step, bookmarks, title } = session.store.getState();
+    const fragment = await encodeLink({ scenario, step, bookmarks, view, title }, () => undefined);
+    return fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT ? undefined : fragment;
+  };
+  const copy = async (included: string | undefined) => {
+    const fragment = await fragmentWith(included);
+    if (fragment === undefined) return setResult({ of: setup, text: words.tooLong });
     const link = linkForStudents(addressOf(fragment, {}));
     if (await copyText(link))
       setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode, link, isCopied: true });
     else setResult({ of: setup, text: words.copyByHand, link });
   };
   const makeLesson = async () => {
-    const scenario = withSource(session.portableScenario(), source);
-    const data = await printWithRecording({ scenario, bookmarks: session.store.getState().bookmarks });
-    if (data.length > FILE_LIMIT || (source?.length ?? 0) > SOURCE_LIMIT) setResult({ of: setup, text: paper.tooLongForLesson });
-    else navigate({ screen: 'create', data });
+    const link = await fragmentWith(source, session.store.getState().view ?? undefined);
+    if (link === undefined) setResult({ of: setup, text: paper.tooLongForLesson });
+    else navigate({ screen: 'create', data: { link } });
   };
   const shown = result?.of === setup ? result : undefined;
   return (

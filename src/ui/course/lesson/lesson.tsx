@@ -10,6 +10,7 @@ import { useScreenIsReady } from '../../state/pending-stage.ts';
 import { useShowScene } from '../../state/stage-scene.ts';
 import { Challenge } from './challenge.tsx';
 import { EditCopy } from './edit-copy.tsx';
+import { HostBar } from './host-bar.tsx';
 import { useLectureRun } from './lecture-run.ts';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
@@ -26,13 +27,21 @@ export function Lesson({ open }: { readonly open: OpenLesson }) {
 
 function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: string }) {
   const { course: words } = useText();
+  const { next, closing } = open.host ?? {};
+  useShowScene({ isHidden: true });
   return (
-    <section className={styles.lesson} aria-label={words.label}>
+    <section className={`${styles.lesson} ${styles.failure}`} aria-label={words.label}>
+      <HostBar of={open} isAtEnd />
       <p className={styles.said} role="alert">
         <strong>{words.broken}</strong> {cause} <UpdateOffer />
       </p>
       <Next>
-        <Button onClick={leaveLesson}>{words.leave}</Button>
+        {next !== undefined && (
+          <Button kind="strong" title={next.title} onClick={next.open}>
+            {words.figure.next}
+          </Button>
+        )}
+        <Button onClick={closing?.onClick ?? leaveLesson}>{closing?.label ?? words.leave}</Button>
         {(open.source !== undefined || courseFile(open.id) !== undefined) && <EditCopy of={open} />}
       </Next>
     </section>

@@ -13,6 +13,8 @@ import styles from './share.module.css';
 interface DocumentDialogProps {
   readonly title: string;
   readonly text: string;
+  /** The choices that stand above the link. */
+  readonly fields?: ReactNode;
   /** Returns the fragment of the link. The link is made and copied again whenever this function changes. */
   readonly makeFragment: () => Promise<string>;
   readonly onSave: () => void;

@@ -20,10 +20,10 @@ export function storyPictureNames(part: DeckPart): readonly string[] {
 }
 
 export function HandoutStories({ part }: { readonly part: DeckPart }): ReactNode {
-  return storiesOf(part).map((rule) => <Story key={rule.id} rule={rule} />);
+  return storiesOf(part).map((rule) => <Story key={rule.id} rule={rule} slideText={'text' in part ? part.text : ''} />);
 }
 
-function Story({ rule }: { readonly rule: CatalogueRule }): ReactNode {
+function Story({ rule, slideText }: { readonly rule: CatalogueRule; readonly slideText: string }): ReactNode {
   const { language, compare } = useText();
   const address = usePrintedPage() + ruleAddress(rule);
   const pictures = useMemo(() => Object.entries(picturesOfRule(rule)), [rule]);
@@ -33,7 +33,7 @@ function Story({ rule }: { readonly rule: CatalogueRule }): ReactNode {
       <div>
         <h4>{compare.whyRule(title)}</h4>
         <p>
-          {situation} <a href={address}>{address}</a>
+          {!slideText.includes(situation) && situation} <a href={address}>{address}</a>
         </p>
       </div>
       {pictures.map(([name, spec], side) => (

@@ -3,7 +3,7 @@ import { FakeStorage } from '#page/storage.testkit.ts';
 import { restoreBackup } from '#page/work/backup.ts';
 import { WorkStore } from '#page/work/store.ts';
 import { LESSON_DRAFT, LessonDrafts } from '../lesson-drafts.ts';
-import { LECTURE, packLecture, readLectureFile, unpackLecture, writeLectureFile } from './lecture.ts';
+import { LECTURE, packLecture, readLectureFile, unpackLecture, withoutNotes, writeLectureFile } from './lecture.ts';
 
 /** Never edit this payload: it must open in every later release. */
 const GOLDEN =
@@ -84,4 +84,11 @@ test('a restored lecture has the texts of its file, and the stored one keeps its
 test('a lecture from a link of version 1 ignores a draft with the id of its part', () => {
   const lecture = unpackLecture(GOLDEN);
   expect(LECTURE.upgrade(lecture, () => formerWork('other')[0].text)).toEqual(lecture);
+});
+
+test('a lecture without its notes keeps everything else', () => {
+  const slide = { type: 'slide', title: 'Terms', text: 'Text', story: 'one-vote' };
+  const lecture = { version: 2, title: 'Voting', text: 'Week 3', parts: [slide, { type: 'preset', id: 'leader-crash' }] };
+  const withNotes = { ...lecture, notes: 'Private', parts: lecture.parts.map((part) => ({ ...part, notes: 'Private' })) };
+  expect(withoutNotes(withNotes)).toStrictEqual(lecture);
 });

@@ -119,6 +119,10 @@ function readLecture(text: string): Lecture | LectureProblem {
   return lecture === undefined ? 'damaged' : (exceededLimit(lecture) ?? { ...lecture, version: VERSION });
 }
 
+export function withoutNotes({ notes: _notes, parts, ...lecture }: Lecture): Lecture {
+  return { ...lecture, parts: parts.map(({ notes: _ofPart, ...part }) => part) };
+}
+
 export function packLecture(lecture: Lecture): Promise<string> {
   return deflate(LECTURE.codec.format(lecture));
 }
