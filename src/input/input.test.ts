@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { packTar } from 'modern-tar';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   INPUT_WORDS,
   InputError,
@@ -177,9 +177,13 @@ describe('zip', () => {
   });
 
   test.each([
-    ['\xb1\xb1\xbe\xa9', '北京'],
-    ['K\x94ln', 'Köln'],
-  ])('as Windows writes it: backslashes and a name in the code page (%#)', async (stored, name) => {
+    ['zh-CN', '\xd5\xc5\xce\xb0', '张伟'],
+    ['zh-TW', '\xa4\xa4\xa4\xe5', '中文'],
+    ['de-DE', 'K\x94ln', 'Köln'],
+    ['zh-CN', 'o\xcc\x88l', 'öl'],
+  ])('in the locale %s, a name without a declared encoding is read: %j', async (locale, stored, name) => {
+    const options = vi.spyOn(Intl.Collator.prototype, 'resolvedOptions').mockReturnValue({ locale });
+    onTestFinished(() => options.mockRestore());
     const archive = Buffer.from(zipSync({ 'logs\\NAME': utf8('a') })).toString('latin1');
     expect((await only('a.zip', latin1(archive.replaceAll('NAME', stored)))).path).toBe(`a.zip/logs/${name}`);
   });
