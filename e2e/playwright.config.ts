@@ -16,8 +16,12 @@ export default defineConfig({
   // Reference pictures; see visual.spec.ts.
   snapshotPathTemplate: '{testDir}/screens/{arg}{ext}',
   outputDir: '../test-results/journeys',
-  // A journey that passes at the second try has found something.
-  retries: 0,
+  // A failed test runs again at the end, alone. If it then passes, it probably has a race, and it still fails the run.
+  retries: 1,
+  retryStrategy: 'isolated',
+  failOnFlakyTests: true,
+  // Many failures have a common cause, and repeating them all could exceed the time limit of CI.
+  maxFailures: process.env.CI || process.env.FLOTILLA_OMIT_LONG_TESTS ? 10 : 0,
   // Two at a time, as two cores have it; a journey waits for conditions, never for a time.
   workers: 2,
   // Of a whole journey, on a machine that also does something else; what does not come is told much sooner, by `expect`.

@@ -13,12 +13,9 @@ const vitest = (project) =>
     '--reporter=./scripts/testing/vitest-reporter.mjs',
   );
 
-const PLAYWRIGHT = node('node_modules/playwright/cli.js', 'test', '--config=e2e/playwright.config.ts');
-
 /**
  * - `byDefault`: the stage's further arguments in the default tier. A stage without them is not part of that tier.
  * - `servesOnly`: `--only` with that name runs this stage too.
- * - `rerun`: the command that runs its failed tests again, without the arguments that select a part of the stage.
  * - `report`: its file in test-results. `read` converts it, unless vitest-reporter.mjs wrote it.
  */
 export const STAGES = [
@@ -35,8 +32,7 @@ export const STAGES = [
   { name: 'browser', command: vitest('browser'), report: 'browser.json', needsBrowser: true },
   {
     name: 'e2e',
-    command: PLAYWRIGHT,
-    rerun: PLAYWRIGHT,
+    command: node('node_modules/playwright/cli.js', 'test', '--config=e2e/playwright.config.ts'),
     report: 'e2e.json',
     read: readPlaywright,
     needsBrowser: true,
