@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { FieldWriter } from '#raft';
 import { crc32c, Disk, encodeMetadata, WAL } from '#wal';
 import { readAt, storeScene } from '../../view/index.ts';
 import { textOfBytes } from '../bytes.ts';
 import { encodeEntry } from '../wire/entry.ts';
-import { Writer } from '../wire/protobuf.ts';
 import { PUT_REQUEST } from '../wire/requests.ts';
 import { make } from '../wire/schema.ts';
 import type { ReadableFile } from './files.ts';
@@ -111,9 +111,9 @@ test('several segments are one log; without the first it begins in the middle, a
 });
 
 test('entries about users and roles are told, since they may have forbidden a write', () => {
-  const writer = new Writer();
+  const writer = new FieldWriter();
   // AuthEnableRequest.
-  writer.message(1_000, new Uint8Array(0));
+  writer.bytes(1_000, new Uint8Array(0));
   const { steps, hasRights } = replay({ entries: [{ index: 1, term: 1, type: 0, data: writer.take() }] });
   expect([steps[0]?.asked.type, hasRights]).toEqual(['rights', true]);
 });
@@ -146,10 +146,10 @@ function segmentOf(...records: readonly (readonly [number, string])[]): Uint8Arr
   const frames = records.flatMap(([type, hex]) => {
     const data = Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
     crc = crc32c(crc, data, 0, data.length);
-    const writer = new Writer();
+    const writer = new FieldWriter();
     writer.number(1, type);
     writer.number(2, crc);
-    writer.message(3, data);
+    writer.bytes(3, data);
     const record = writer.take();
     const padding = (8 - (record.length % 8)) % 8;
     return [record.length, 0, 0, 0, 0, 0, 0, padding === 0 ? 0 : 0x80 | padding, ...record, ...new Array<number>(padding).fill(0)];
