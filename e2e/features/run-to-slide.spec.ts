@@ -102,6 +102,14 @@ test('a broken part names its error, and blocks neither the student nor the lect
   await expect(button(page, /Broken/)).toBeVisible();
 });
 
+test('the handout links to the outcome that a slide of 1.10.0 shows after its first run has ended', async ({ page }) => {
+  const stored = JSON.parse(readFileSync(new URL('../../scripts/released/golden/kept-slides-1.10.0.json', import.meta.url), 'utf8'));
+  const { source } = JSON.parse(Object.values(stored['all-down'])[0]);
+  await openLecture(page, [{ type: 'own', id: 'a', source }]);
+  await teach(page).openHandout.click();
+  await expect(page.getByRole('link', { name: 'Open this step' })).toHaveAttribute('href', /step=19&.*versus-step=19/);
+});
+
 test('the scenario editor keeps typed text until the current run is inserted', async ({ page }) => {
   const editor = page.locator('.cm-content');
   const openEditor = async () => {

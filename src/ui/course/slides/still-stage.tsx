@@ -72,8 +72,11 @@ export function lessonStill({ scenario, steps, file }: CourseRun, place: Place):
 
 interface StillStageProps {
   readonly still: Still;
-  /** Receives the picture and its text alternative once the stage is drawn. The picture is undefined if it cannot be drawn. */
-  readonly onPicture?: ((picture: Picture | undefined, description: string) => void) | undefined;
+  /**
+   * Receives the picture and its text alternative once the stage is drawn. The picture is undefined if it cannot be drawn.
+   * `versusStep` is the step of a second run, if a link to the picture must name it.
+   */
+  readonly onPicture?: ((picture: Picture | undefined, description: string, versusStep?: FrameNumber) => void) | undefined;
 }
 
 const NO_ADDRESS = { read: () => '', write: () => {}, push: () => {}, onChange: () => () => {} };
@@ -128,6 +131,7 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
   const scene = useStillScene(sideAtHarm === undefined ? still : { ...still, secondPoints: undefined }, true);
   const comparison = useComparison();
   const isOpening = useSessionState(({ versus }) => versus !== null) && comparison === undefined;
+  const versusStep = useSessionState((state) => state.versusStep ?? undefined);
   const stageText = usePictureText(!hidden.includes('logs'));
 
   const description = decision ? situationText(decisionWords(text.language), decision) : stageText;
@@ -143,8 +147,8 @@ function Scene({ still, onPicture }: StillStageProps): ReactNode {
   );
   useEffect(() => {
     if (onPicture === undefined || box.current === null || isOpening) return undefined;
-    return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? take() : undefined, figureText(box.current) + description));
-  }, [onPicture, description, isOpening]);
+    return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? take() : undefined, figureText(box.current) + description, versusStep));
+  }, [onPicture, description, isOpening, versusStep]);
   const wholeStage = comparison === undefined ? <Stage /> : <ComparedStage open={comparison} />;
   const stage = sideAtHarm === undefined ? wholeStage : comparison && <HarmSide open={comparison} side={sideAtHarm} />;
   return (
