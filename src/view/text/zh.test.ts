@@ -3,11 +3,16 @@
 import { expect, test } from 'vitest';
 import { ABSENCES as ABSENCE_CAUSES } from '../step/scenes/reasons/absent-voters.ts';
 import { languageFor } from './catalogue.ts';
+import { FILE_ERRORS_EN } from './en/file-errors.ts';
 import { MESSAGE_NAME_EN } from './en/messages.ts';
-import { EN } from './en.ts';
+import { EN as CATALOGUE_EN } from './en.ts';
 import type { MessageNamer } from './message-names.ts';
 import { withReferences } from './references.ts';
-import { ZH } from './zh.ts';
+import { FILE_ERRORS_ZH } from './zh/file-errors.ts';
+import { ZH as CATALOGUE_ZH } from './zh.ts';
+
+const EN = { ...CATALOGUE_EN, fileErrors: FILE_ERRORS_EN };
+const ZH = { ...CATALOGUE_ZH, fileErrors: FILE_ERRORS_ZH };
 
 /** Where one text takes an entry's id another takes a number by the same name: this is both. */
 const id = (index: number, term: number) => ({ index, term, toString: () => `${term}` });
@@ -189,8 +194,8 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
       [[1], [2], [3]],
     ],
   },
-  'exports.problem.not-comparable': { limit: ['many-nodes', 'etcd', 'regions', 'recorded', 'program'] },
-  'exports.missingArgument': { kind: ['node', 'time'] },
+  'fileErrors.problem.not-comparable': { limit: ['many-nodes', 'etcd', 'regions', 'recorded', 'program'] },
+  'fileErrors.missingArgument': { kind: ['node', 'time'] },
   'notices.no-comparison.text': { detail: WORDS },
   'notices.commands-transferred.text': { detail: WORDS },
   'summary.faults.links': { links: [['1 → 2'], []] },
