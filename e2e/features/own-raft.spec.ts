@@ -154,6 +154,18 @@ test('a syntax error and an exception mark their line, an endless loop ends, and
   await expect(page.getByText('Cancelled.')).toBeVisible();
 });
 
+test('a check that ends in a syntax error takes the earlier verdicts away', async ({ page }) => {
+  await open(page);
+  const passed = page.locator('li[data-state="passed"]');
+  await write(page, REFERENCE);
+  await button(page, 'Check').click();
+  await expect(passed).toHaveCount(5, SLOW);
+  await write(page, `${REFERENCE}\nconst = 1;`);
+  await button(page, 'Check').click();
+  await expect(page.getByText(/^Line \d+: SyntaxError/)).toBeVisible(SLOW);
+  await expect(passed).toHaveCount(0);
+});
+
 test('Run works although scripts of the sandbox are aborted twice', async ({ page }) => {
   const cluster = await open(page);
   const aborted = [];

@@ -8,15 +8,16 @@ import { ParameterNotice } from '../controls/notices/parameter-notice.tsx';
 import { StorageNotice } from '../controls/notices/storage-notice.tsx';
 import { useView } from '../current-view.ts';
 import { useSetup, useText } from '../session-context.tsx';
-import { useHidesLogs } from '../state/stage-scene.ts';
+import { useChallengeRule, useHidesLogs } from '../state/stage-scene.ts';
 import { useRejectedView } from './follow-scenes.ts';
 import { RandomFaults, StatusRow } from './status/status-row.tsx';
 
 /** Notices about the browser are not for an audience. */
 export function StageNotices({ isPresented }: { readonly isPresented: boolean }) {
+  const isInChallenge = useChallengeRule() !== null;
   return (
     <>
-      <NoticeBar />
+      <NoticeBar isInChallenge={isInChallenge} />
       <RejectedView />
       {!isPresented && <ParameterNotice />}
       {!isPresented && <StorageNotice isBesideRun />}

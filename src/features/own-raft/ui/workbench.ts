@@ -66,7 +66,7 @@ interface Workbench {
   /** The code that links have brought, by id. */
   readonly linked: Readonly<Record<string, string>>;
   readonly attempt: Attempt | undefined;
-  /** The selected program's last finished check. It stays on the checklist after a click on Run. */
+  /** The selected program's last finished check. It stays on the checklist after a click on Run, unless the code cannot run. */
   readonly lastCheck: Attempt | undefined;
   /** The user has asked for snapshots, and so for the sixth stage. */
   readonly wantsSnapshots: boolean;
@@ -195,6 +195,9 @@ async function attempt(
   } catch (error) {
     const problem: SandboxFailure = error instanceof SandboxError ? error.failure : { kind: 'unavailable', text: String(error) };
     update({ problem });
+    // The stages that earlier code has passed say nothing about code that cannot run.
+    const cannotRun = problem.kind === 'source' || problem.kind === 'stuck';
+    if (cannotRun && cancelCheck === controller) useWorkbench.setState({ lastCheck: undefined });
   }
   update({ isBusy: false, progress: undefined });
 }
