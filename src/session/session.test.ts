@@ -286,6 +286,21 @@ test('going back in the browser comes back to the run that was open before, at i
   expect(session.store.getState()).toMatchObject({ name: 'leader-crash', cursor: 21 });
 });
 
+test.each([0, 2])('going back to the run just left undoes its replacement, which has %i commands', async (count) => {
+  const { session, address } = await openDesk({ fragment: '#calm-election?step=80' });
+  await session.act({ type: 'crash', node: 1 });
+  await session.settled();
+  const { runId } = session.store.getState();
+  await session.openPreset('split-vote');
+  for (let node = 1; node <= count; node += 1) await session.act({ type: 'pause', node });
+  await session.settled();
+  address.back();
+  await session.settled();
+  expect(session.store.getState()).toMatchObject({ name: 'calm-election', runId, acts: 1, cursor: 81, canRedo: true });
+  await session.undo();
+  expect(session.store.getState()).toMatchObject({ name: 'calm-election', acts: 0, canUndo: false });
+});
+
 test('a good link put into the address opens', async () => {
   const { session, address } = await openDesk();
   address.visit('#split-vote?step=20');
@@ -486,7 +501,6 @@ test.each([
       const reloaded = await openDesk({ storage, fragment: tab.address.read() });
       for (const { session } of [tab, reloaded])
         expect(decodeLink(await session.share(), presetScenario).value.scenario.acts).toEqual(acts);
-      reloaded.session.dismissNotice();
       reloaded.session.seek(100);
       await reloaded.session.act({ type: 'resume', node: 2 });
       expect(reloaded.session.store.getState()).toMatchObject({ head: 101, notice: null });
@@ -504,7 +518,6 @@ test('a run whose frames keep as much as a browser can hold ends there, and a no
     session.dismissNotice();
     await session.next();
     expect(session.store.getState()).toMatchObject({ head, notice: { code: 'limit-kept' } });
-    session.dismissNotice();
     session.seek(50);
     await session.act({ type: 'crash', node: 1 });
     expect(session.store.getState()).toMatchObject({ head: 51, notice: null });

@@ -7,7 +7,18 @@ import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun, OnCancel } from '../run/live-run.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
 import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
-import { lostOfLinks, NO_REVISIONS, type Revision, type Revisions, record, redo, revisionsOfSlide, trimLost, undo } from './revisions.ts';
+import {
+  lostOfLinks,
+  moveToAdjacentRun,
+  NO_REVISIONS,
+  type Revision,
+  type Revisions,
+  record,
+  redo,
+  revisionsOfSlide,
+  trimLost,
+  undo,
+} from './revisions.ts';
 import { bookmarksAfterMove, sharedBookmarks } from './scene-rule.ts';
 
 /** A run with its undo steps and its branches. */
@@ -161,6 +172,22 @@ export class History {
 
   redo(): Promise<void> {
     return this.#travel(redo(this.#revisions, this.current()), () => this.#pause());
+  }
+
+  /**
+   * If a link describes the run that was open before this one, or the one that Undo has left, goes there by undoing or redoing, so that the
+   * run keeps its undo steps and branches. Returns false for any other link. `onArrival` runs before the store's listeners do.
+   */
+  async revisit({ scenario, step, versus }: LinkContent, onArrival: () => void): Promise<boolean> {
+    const isLinked = (revision: Revision): boolean =>
+      revision.scenario.name === scenario.name && revision.versus === (versus ?? null) && isSameRun(revision.scenario, scenario);
+    const current = this.current();
+    const found =
+      moveToAdjacentRun(undo, this.#revisions, current, isLinked) ?? moveToAdjacentRun(redo, this.#revisions, current, isLinked);
+    if (found === undefined || (step !== undefined && step !== found.target.cursor)) return false;
+    this.#pause();
+    await this.#travel(found, onArrival);
+    return true;
   }
 
   /** Pauses on arrival, because a command just before Undo may start playback while the earlier run is being rebuilt. */

@@ -27,11 +27,11 @@ export function memoryAddress(fragment = ''): AddressBar & {
   readonly visit: (fragment: string) => void;
   readonly back: () => void;
 } {
-  const listeners = new Set<(fragment: string) => void>();
+  const listeners = new Set<(fragment: string, isRevisit: boolean) => void>();
   let entries = [fragment];
-  const show = (next: readonly string[]) => {
+  const show = (next: readonly string[], isRevisit: boolean) => {
     entries = [...next];
-    for (const listener of listeners) listener(entries.at(-1) ?? '');
+    for (const listener of listeners) listener(entries.at(-1) ?? '', isRevisit);
   };
   return {
     read: () => entries.at(-1) ?? '',
@@ -45,8 +45,8 @@ export function memoryAddress(fragment = ''): AddressBar & {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    visit: (next) => show([...entries, next]),
-    back: () => show(entries.slice(0, -1)),
+    visit: (next) => show([...entries, next], false),
+    back: () => show(entries.slice(0, -1), true),
   };
 }
 

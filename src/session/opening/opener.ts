@@ -56,7 +56,8 @@ interface ReplaceOptions extends OpenOptions {
  * Invariants:
  * - Only the latest request counts. A newer one cancels the build of an earlier one, which then changes nothing.
  * - The open run stays until its replacement has been built, and the store then changes in one batch.
- * - Each replacement is one undo step, unless it gives the stage to another screen (`OwnRun`), or no run was open.
+ * - Each replacement is one undo step, unless it gives the stage to another screen (`OwnRun`), or no run was open. Back and Forward
+ *   to an adjacent run move along the existing undo steps instead.
  */
 export class Opener {
   readonly #context: OpenerContext;
@@ -166,7 +167,10 @@ export class Opener {
       if (isOwnRun || (isRevisit && (await keeper.describes(fragment)))) return;
       let isOpen = false;
       try {
-        isOpen = (isOfOpenRun && (await this.#keepNewerWork(fragment))) || (await this.#openLink(fragment, screen, false));
+        isOpen =
+          (isOfOpenRun && (await this.#keepNewerWork(fragment))) ||
+          (isRevisit && screen.stage === 'laboratory' && (await this.#revisit(fragment))) ||
+          (await this.#openLink(fragment, screen, false));
       } finally {
         if (!isOpen && fragment !== '') keeper.hold(fragment);
       }
@@ -182,6 +186,14 @@ export class Opener {
     if (!ownRun.isSetAside()) return false;
     const link = await links.decodeAddress(fragment, edges.slot.runs);
     return link.ok && ownRun.continues(link.value.scenario);
+  }
+
+  /** Back to the run just left undoes the opening, and Forward redoes it. Returns false if the entry describes another run. */
+  async #revisit(fragment: string): Promise<boolean> {
+    const { session, edges, links, history } = this.#context;
+    const link = await links.decodeAddress(fragment, edges.slot.runs);
+    if (!link.ok || link.value.lesson !== undefined) return false;
+    return history.revisit(link.value, () => applyLinkContent(session, link.value));
   }
 
   /**
