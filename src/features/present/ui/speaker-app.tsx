@@ -6,7 +6,7 @@ import { type SpeakerAct, type SpeakerLine, type SpeakerNews, speakerLine } from
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
-import { PlainShell } from '#ui/kit/app.ts';
+import { isKeyboardInUse, PlainShell } from '#ui/kit/app.ts';
 import { useText } from '#ui/session-context.tsx';
 import { CardApp } from './card-app.tsx';
 import { actOfKey, type PresenterAct } from './presenter-acts.ts';
@@ -90,7 +90,7 @@ function Buttons({ news, send }: { readonly news: SpeakerNews; readonly send: (a
   };
   const press = (act: PresenterAct) => (event: MouseEvent<HTMLElement>) => {
     // After a click, Space plays instead of pressing the button again.
-    if (event.detail > 0) event.currentTarget.blur();
+    if (!isKeyboardInUse()) event.currentTarget.blur();
     send(act);
   };
   return (
