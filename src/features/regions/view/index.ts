@@ -17,6 +17,7 @@ export type { Member, Region } from './region.ts';
 export { regionsOf } from './region.ts';
 export type { Bundle, Sent } from './sent.ts';
 export { sentBy, sentByAll } from './sent.ts';
+export { canSplitAt, MAX_KEY_LENGTH, suggestedSplitKey } from './split-key.ts';
 export { type Detail, stepDetail } from './step-detail.ts';
 export type { Traffic } from './traffic.ts';
 export { extendTraffic } from './traffic.ts';
