@@ -13,7 +13,7 @@ import type { Answer } from './answer-list.ts';
 /** An embed shows only runs. A rule or a misconception could give away the answer of a challenge. */
 export function canOpenAnswer({ kind }: Answer): boolean {
   if ((kind === 'rule' || kind === 'misconception') && !allowsComparison(openedLesson())) return false;
-  return canCoverPage() || (kind !== 'section' && kind !== 'misconception');
+  return canCoverPage() || (kind !== 'section' && kind !== 'misconception' && kind !== 'challenge');
 }
 
 export async function openAnswer(session: Session, text: Catalogue, { kind, id, entry }: Answer): Promise<void> {
@@ -31,6 +31,8 @@ export async function openAnswer(session: Session, text: Catalogue, { kind, id, 
       return void window.open(`manual/${id}`, '_blank', 'noopener');
     case 'misconception':
       return openLesson({ kind: 'misconceptions', id });
+    case 'challenge':
+      return openLesson({ kind: 'challenges', id });
     case 'section': {
       const chapter = ALL_CHAPTERS.find(({ parts }) => parts.some((part) => part.kind === 'explanation' && part.id === id));
       return chapter && openChapter({ chapter, section: id });
