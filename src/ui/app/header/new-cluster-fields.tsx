@@ -59,7 +59,7 @@ interface FieldsProps {
 
 export function ClusterFields({ chosen, choose, hasLearners }: FieldsProps & { readonly hasLearners: boolean }) {
   const { newCluster: words } = useText();
-  const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, etcd } = chosen;
+  const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, segmentBytes, etcd } = chosen;
   return (
     <>
       {hasLearners && (
@@ -92,13 +92,7 @@ export function ClusterFields({ chosen, choose, hasLearners }: FieldsProps & { r
         value={asyncStorageWrites}
         onChange={(on) => choose({ asyncStorageWrites: on })}
       />
-      <Count
-        label={words.snapshotEvery}
-        hint={words.snapshotEveryMeans}
-        value={snapshotEvery}
-        high={MOST_SNAPSHOT_EVERY}
-        onChange={(entries) => choose({ snapshotEvery: entries })}
-      />
+      <SnapshotInterval chosen={chosen} choose={choose} hint={words.snapshotEveryMeans} />
       {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
       <Retries chosen={chosen} choose={choose} />
@@ -108,9 +102,11 @@ export function ClusterFields({ chosen, choose, hasLearners }: FieldsProps & { r
 
 /** The options that the paper's algorithm has. */
 export function PaperFields({ chosen, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
   return (
     <>
       <Times chosen={chosen} choose={choose} />
+      <SnapshotInterval chosen={chosen} choose={choose} hint={words.paperSnapshotEveryMeans} />
       <Retries chosen={chosen} choose={choose} />
     </>
   );
@@ -125,6 +121,19 @@ export function AlgorithmField({ isPaper, onChange }: { readonly isPaper: boolea
         <option value="paper">{screen.cluster.paperName}</option>
       </select>
     </Field>
+  );
+}
+
+function SnapshotInterval({ chosen: { snapshotEvery }, choose, hint }: FieldsProps & { readonly hint: string }): ReactNode {
+  const { newCluster: words } = useText();
+  return (
+    <Count
+      label={words.snapshotEvery}
+      hint={hint}
+      value={snapshotEvery}
+      high={MOST_SNAPSHOT_EVERY}
+      onChange={(entries) => choose({ snapshotEvery: entries })}
+    />
   );
 }
 

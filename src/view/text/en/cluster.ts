@@ -4,7 +4,8 @@ export const NEW_CLUSTER_EN = {
   open: 'New cluster …',
   openMeans: 'Choose its size, options and storage.',
   title: 'New cluster',
-  paperMeans: 'Exactly the rules that courses examine. There are no snapshots, membership changes, PreVote or disk faults.',
+  paperMeans:
+    'Exactly the rules that courses examine. There are no membership changes, PreVote or disk faults, and snapshots are optional.',
   algorithm: 'It differs from the paper in some details, and has optional extensions.',
   voters: 'Voters',
   votersMean: 'The number of nodes that vote and can lead.',
@@ -27,6 +28,7 @@ export const NEW_CLUSTER_EN = {
   asyncStorageWritesMean: 'Separate threads append and apply entries while the Raft core continues (thesis 10.2.1).',
   snapshotEvery: 'Snapshot every … entries',
   snapshotEveryMeans: '0: only on request.',
+  paperSnapshotEveryMeans: '0: no snapshots.',
   segmentBytes: 'WAL segment size',
   bytes: (bytes: number) => `${bytes / 1_024} KiB`,
   clientRetries: 'Client retries',

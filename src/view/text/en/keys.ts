@@ -2,7 +2,7 @@
 
 export const KEYS_EN = {
   title: 'Keyboard shortcuts',
-  note: 'They work everywhere except in text fields.',
+  note: 'They work wherever a run is shown, except in text fields. Other screens have only the keys for Help and the search.',
   groups: { time: 'Time', nodes: 'Nodes', network: 'Network', page: 'Page' },
   singleKeys: 'Single-key shortcuts',
   singleKeysMeans: 'Turn them off if you use speech input or press keys by accident. Arrows, Space, Home, End, F2 and Esc still work.',

@@ -4,7 +4,7 @@ import type { ACTIONS_EN, KEYS_EN } from '../en/keys.ts';
 
 export const KEYS_ZH: Words<typeof KEYS_EN> = {
   title: '键盘快捷键',
-  note: '在文本框以外的任何位置都有效。',
+  note: '在显示运行的界面中，文本框以外的任何位置都有效。其他界面只有帮助和搜索的快捷键。',
   groups: { time: '时间', nodes: '节点', network: '网络', page: '页面' },
   singleKeys: '单键快捷键',
   singleKeysMeans: '使用语音输入或容易误触按键时可以关闭。方向键、空格、Home、End、F2 和 Esc 仍然有效。',
