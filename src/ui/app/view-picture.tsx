@@ -3,7 +3,7 @@
 import { type ComponentType, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { isClusterView, type ViewName } from '#scenario';
-import type { FrameNumber } from '#sim';
+import type { Frame, FrameNumber } from '#sim';
 import { EXPORT_LIMIT } from '#view/space-time';
 import type { Catalogue } from '#view/text';
 import { timelineDrawing } from '#view/timeline';
@@ -12,11 +12,12 @@ import { useView } from '../current-view.ts';
 import type { Feature } from '../feature.ts';
 import { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
 import { type FeatureId, features } from '../installed-features.ts';
+import { fitsPng, type Picture } from '../pictures/picture.ts';
 import { elementPicture, stagePicture } from '../pictures/stage-picture.ts';
 import { pictureStamp } from '../pictures/stamp.ts';
 import { useAllMarks } from '../playback/timeline/scrubber-marks.ts';
 import { useFrame, useSessionState, useSetup, useText } from '../session-context.tsx';
-import { CompleteLogs } from '../stage/log/complete-logs.tsx';
+import { CompleteLogs, useCompleteLogsSize } from '../stage/log/complete-logs.tsx';
 import { useDiagramDrawing } from '../stage/space-time/use-drawing.ts';
 import { useRunIndex, useTimelineScale } from '../state/run-index.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
@@ -114,16 +115,21 @@ function LogPicture(take: TakeProps) {
   const logs = useRef<HTMLElement>(null);
   const [isRendered, setRendered] = useState(false);
   const title = text.exports.picture.at(text.screen.log.title, frame.number);
+  const size = useCompleteLogsSize();
+  // The preview and both buttons share one picture.
+  const drawn = useRef<{ readonly frame: Frame; readonly picture: Picture | undefined }>(undefined);
   const make = () => {
+    if (drawn.current?.frame === frame) return drawn.current.picture;
     // Long logs are costly to render, so they exist only while their picture is made.
     flushSync(() => setRendered(true));
     const picture = logs.current === null ? undefined : elementPicture(logs.current, title, pictureStamp(text, setup));
     setRendered(false);
+    drawn.current = { frame, picture };
     return picture;
   };
   return (
     <>
-      <TakeButtons {...take} place={`${frame.number}`} make={make} />
+      <TakeButtons {...take} place={`${frame.number}`} make={make} isTooLargeForPng={!fitsPng(size)} />
       {isRendered && createPortal(<CompleteLogs ref={logs} title={title} />, document.body)}
     </>
   );

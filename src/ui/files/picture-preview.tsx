@@ -35,6 +35,7 @@ export function PicturePreview({ place, busy, make }: PicturePreviewProps): Reac
   useEffect(() => () => URL.revokeObjectURL(image?.address ?? ''), [image]);
   return (
     <div className={styles.preview} aria-busy={image === undefined}>
+      {image === undefined && <p className={styles.drawing}>{words.drawing}</p>}
       {image && (image.address === undefined ? words.noStage : <img src={image.address} alt={words.preview} />)}
     </div>
   );

@@ -1,6 +1,7 @@
 /** What views share that can be saved as pictures. */
 import { type Drawing, stamped } from '#view/drawing';
 import { Button } from '../controls/button.tsx';
+import { Note } from '../controls/screens/section.tsx';
 import { drawingPicture } from '../pictures/drawing-picture.ts';
 import type { Picture } from '../pictures/picture.ts';
 import { pictureStamp } from '../pictures/stamp.ts';
@@ -17,11 +18,13 @@ export interface TakeProps {
 interface TakeButtonsProps extends TakeProps {
   readonly place: string;
   readonly make: () => Picture | undefined;
+  /** Set by a view that knows its size before it is drawn. */
+  readonly isTooLargeForPng?: boolean;
 }
 
 /** A preview of the picture, and the buttons that save it. */
-export function TakeButtons({ busy, place, make, onTake }: TakeButtonsProps) {
-  const { download: words } = useText().exports;
+export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = false }: TakeButtonsProps) {
+  const { download: words, picture } = useText().exports;
   return (
     <>
       <PicturePreview place={place} busy={busy} make={make} />
@@ -29,10 +32,11 @@ export function TakeButtons({ busy, place, make, onTake }: TakeButtonsProps) {
         <Button disabled={busy} onClick={() => onTake('svg', make, place)}>
           {words.svg}
         </Button>
-        <Button kind="strong" disabled={busy} onClick={() => onTake('png', make, place)}>
+        <Button kind="strong" disabled={busy || isTooLargeForPng} onClick={() => onTake('png', make, place)}>
           {words.png}
         </Button>
       </div>
+      {isTooLargeForPng && <Note role="status">{picture.tooLarge}</Note>}
     </>
   );
 }

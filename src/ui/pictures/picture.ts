@@ -28,13 +28,13 @@ export function pictureOf(svg: SVGElement, width: number, height: number, ground
   return { svg: new XMLSerializer().serializeToString(svg), width, height, background: ground };
 }
 
-function pngScale({ width, height }: Picture): number {
+function pngScale({ width, height }: Pick<Picture, 'width' | 'height'>): number {
   return Math.min(PNG_SCALE.wanted, CANVAS_SIDE / Math.max(width, height), Math.sqrt(CANVAS_AREA / (width * height)));
 }
 
 /** False: as a PNG it could not be read, or not be made. */
-export function fitsPng(picture: Picture): boolean {
-  return pngScale(picture) >= PNG_SCALE.least;
+export function fitsPng(size: Pick<Picture, 'width' | 'height'>): boolean {
+  return pngScale(size) >= PNG_SCALE.least;
 }
 
 /** Undefined when the browser cannot. */

@@ -1,5 +1,5 @@
 /** Saves the stage's current view or a drawing of the run as a picture. */
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useView } from '#ui/current-view.ts';
 import { save, savedText, useWork } from '#ui/kit/files.ts';
 import { Field, Note } from '#ui/kit/pages.ts';
@@ -31,10 +31,14 @@ export function PictureSection() {
     if (seen === undefined) return say(words.noStage, true);
     if (kind === 'svg') return give(kind, place, seen.svg, 'image/svg+xml');
     if (!fitsPng(seen)) return say(words.tooLarge, true);
+    say(words.drawing);
     const png = await pngOf(seen);
     if (png === undefined) return say(words.failed, true);
     give(kind, place, png);
   };
+  // A message is about the picture that was chosen when it was given.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the dependencies are the choice.
+  useEffect(() => say(''), [say, view, from, to]);
   return (
     <section className={styles.job} aria-label={tabs.picture}>
       <Field label={words.view}>
