@@ -60,10 +60,10 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
           <WayDots way={way.way} at={stop.number - 1} />
         )}
         <Button kind="icon" data-low="" label={words.previous} onClick={() => walk(-1)}>
-          <Icon name="back" />
+          <Icon name="left" />
         </Button>
         <Button kind="icon" data-low="" label={words.next} onClick={() => walk(1)}>
-          <Icon name="forward" />
+          <Icon name="right" />
         </Button>
         {way !== undefined && (
           <label className={styles.follow} title={words.followHint}>

@@ -1,6 +1,7 @@
 /** The controls of Present's row that the laboratory has too. None starts playback: the presenter continues with →. */
 
 import type { ReactNode } from 'react';
+import { runShortcut } from '../../actions/run-shortcut.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
@@ -22,7 +23,7 @@ export function RunControls(): ReactNode {
     <>
       <ModeSwitch />
       <CompareButton />
-      <Button kind="icon" label={screen.transport.undo} disabled={!canUndo} onClick={() => void session.undo()}>
+      <Button kind="icon" label={screen.transport.undo} disabled={!canUndo} onClick={() => void runShortcut(session, 'undo')}>
         <Icon name="undo" size={20} />
       </Button>
       {isManual ? <WaitingMessageButtons /> : !isCompared && <SkipButton />}

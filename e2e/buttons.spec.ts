@@ -1,0 +1,219 @@
+/** A button does what its key does, and refuses or waits only with a reason. */
+import { readFileSync } from 'node:fs';
+import { decodeLink, presetScenario } from '#scenario';
+import { EN } from '#view/text';
+import { expectCommands } from './support/challenge.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { dialogs, learn, scenarioNamed } from './support/controls.ts';
+import { letFall } from './support/handing.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+for (const [place, query] of [
+  ['the laboratory', '?layout=learn'],
+  ['an embed', '?embed=1'],
+]) {
+  test(`in ${place}, Step and Back go through the Ready loop as the arrow keys do`, async ({ page }) => {
+    await page.goto(`./${query}#inside-write`);
+    const steps = page.getByRole('region', { name: 'Steps inside the node' });
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await expect(steps).toContainText('Step 1 of 13');
+    await page.keyboard.press('ArrowRight');
+    await expect(steps).toContainText('Step 2 of 13');
+    await button(EN.screen.transport.previous).click();
+    await expect(steps).toContainText('Step 1 of 13');
+    await button(EN.screen.transport.next).click();
+    await expect(steps).toContainText('Step 2 of 13');
+  });
+}
+
+/** Opens "Lose the quorum", and crashes these nodes by their keys. */
+async function crashInChallenge(page: Page, choose: (leader: number, followers: number[]) => number[]): Promise<ClusterPage> {
+  await page.goto('./#?lesson=challenges/06-standstill');
+  const cluster = new ClusterPage(page);
+  await learn(page).hint.waitFor();
+  await cluster.settled();
+  const leader = await cluster.leaderId();
+  const followers = [1, 2, 3, 4, 5].filter((node) => node !== leader);
+  for (const [position, node] of choose(leader, followers).entries()) {
+    await page.keyboard.press(`${node}`);
+    await page.keyboard.press('k');
+    await expectCommands(page, position + 1);
+  }
+  return cluster;
+}
+
+test('a challenge that is holding its goal skips to the verdict, and shows no outcomes', async ({ page }) => {
+  const cluster = await crashInChallenge(page, (leader, [first, second]) => [first, second, leader]);
+  await cluster.button(EN.views.skipToOutcome).click();
+  await expect(learn(page).lesson).toContainText('Solved.');
+  await expect(page.getByRole('button', { name: EN.views.skipToOutcome, disabled: false })).toHaveCount(0);
+  await expect(page.locator('[data-part="side"]')).toBeHidden();
+});
+
+test('the skip ends where the goal stops holding', async ({ page }) => {
+  const cluster = await crashInChallenge(page, (leader) => [leader]);
+  await page.keyboard.press('u');
+  await expect(learn(page).lesson).toContainText('Not met: No node is the leader');
+  await cluster.settled();
+  await expect(cluster.leader()).toBeVisible();
+  await expect(page.getByRole('button', { name: EN.views.skipToOutcome, disabled: false })).toHaveCount(0);
+});
+
+test('in a challenge, Ctrl+Z and Undo both take back a new start, and the commands from before a reload', async ({ page }) => {
+  const cluster = await crashInChallenge(page, (_leader, [first, second]) => [first, second]);
+  const button = (name: string) => learn(page).lesson.getByRole('button', { name, exact: true });
+  for (const undo of [() => button('Undo').click(), () => page.keyboard.press('Control+z')]) {
+    await button(EN.course.restart).click();
+    await expectCommands(page, 0);
+    await expect(button('Undo')).toBeEnabled();
+    await undo();
+    await expectCommands(page, 2);
+  }
+  await cluster.settled();
+  await expect(page).toHaveURL(new RegExp(`#v1/.*step=${await cluster.frame()}\\b`));
+  await page.reload();
+  await expectCommands(page, 2);
+  for (const left of [1, 0]) {
+    await page.keyboard.press('Control+z');
+    await expectCommands(page, left);
+  }
+  await expect(button('Undo')).toBeDisabled();
+});
+
+test('a challenge does not advise commands that it forbids', async ({ page }) => {
+  await crashInChallenge(page, (leader, followers) => [...followers, leader]);
+  await page.keyboard.press('.');
+  await expect(page.locator('[data-code="quiet"]')).toHaveText('The cluster is idle.');
+});
+
+test('after Back to the run just left, Undo takes back its command; Forward returns to the other run', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=80', 'learn');
+  await page.keyboard.press('ArrowLeft');
+  await page.locator('[data-act="write"]').click();
+  await expect(page).toHaveURL(/#v1\//);
+  const step = await cluster.frame();
+  await cluster.follow('#split-vote?step=20');
+  await page.goBack();
+  await expect(cluster.button('Undo')).toBeEnabled();
+  await page.goForward();
+  await expect(page).toHaveURL(/#split-vote/);
+  await expect(cluster.button('Undo')).toBeDisabled();
+  await page.goBack();
+  await expect.poll(() => cluster.frame()).toBe(step);
+  await page.keyboard.press('Control+z');
+  await expect(page).toHaveURL(/#calm-election/);
+});
+
+test('Skip to the outcome is offered while the run has commands of the user, also after a reload', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const skip = page.getByRole('button', { name: EN.views.skipToOutcome });
+  await cluster.open('#calm-election?step=80', 'learn');
+  await expect(skip).toBeHidden();
+  await page.locator('[data-act="write"]').click();
+  await expect(page).toHaveURL(/#v1\//);
+  await page.reload();
+  await expect(skip).toBeVisible();
+});
+
+/** Sends the events by which Chromium performs a control's default action for a screen reader. */
+async function pressAsScreenReader(control: Locator): Promise<void> {
+  await control.focus();
+  const mouse = { pointerType: 'mouse', width: 1, height: 1, pressure: 0, buttons: 1, bubbles: true, cancelable: true };
+  await control.evaluate((element, fields) => {
+    element.dispatchEvent(new PointerEvent('pointerdown', fields));
+    element.dispatchEvent(new PointerEvent('click', { ...fields, detail: 1 }));
+  }, mouse);
+}
+
+test('a screen reader’s press on Draw a partition opens the groups, as Enter does', async ({ page }) => {
+  await new ClusterPage(page).open('#calm-election?step=58', 'learn');
+  await pressAsScreenReader(page.locator('[data-menu="partition"]'));
+  await pressAsScreenReader(page.getByRole('button', { name: EN.layout.menus.draw }));
+  await expect(page.getByRole('group', { name: EN.layout.tabs.groups })).toBeFocused();
+});
+
+test('Split refuses a key outside its region, until the key is corrected', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./?tab=regions#two-regions?step=60&region=2');
+  const field = page.getByRole('textbox', { name: 'Split region 2 at key' });
+  const refusal = page.getByRole('alert').filter({ hasText: 'region 2' });
+  await field.fill('c');
+  const hash = await cluster.hash();
+  await field.press('Enter');
+  await expect(refusal).toHaveText('“c” is outside region 2. Choose a key that sorts after “m”.');
+  await expect(field).toHaveValue('c');
+  expect(await cluster.hash()).toBe(hash);
+  await field.fill('s');
+  await expect(refusal).toBeHidden();
+  await field.press('Enter');
+  await expect(page).toHaveURL(/#v1\//);
+});
+
+test('on a screen without a run, ? opens Help, and the search opens a challenge', async ({ page }) => {
+  await page.goto('./#learn');
+  await page.getByRole('heading', { level: 1 }).waitFor();
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toContainText(EN.keys.note);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+k');
+  await dialogs(page).searchField.fill('Survive two crashes');
+  await page.keyboard.press('Enter');
+  await expect(learn(page).lesson).toContainText('Survive two crashes');
+});
+
+test('a new cluster with the paper’s algorithm has snapshots if it has an interval', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  for (const [interval, snapshots] of [
+    [5, true],
+    [0, undefined],
+  ]) {
+    await page.keyboard.press('a');
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^New cluster/ })
+      .click();
+    const form = page.locator('form');
+    await form.getByRole('combobox', { name: EN.screen.cluster.algorithm }).selectOption('paper');
+    await form.getByText(EN.newCluster.more).click();
+    await form.getByRole('spinbutton', { name: EN.newCluster.snapshotEvery }).fill(`${interval}`);
+    const before = page.url();
+    await form.locator('[type="submit"]').click();
+    await expect(page).not.toHaveURL(before);
+    await cluster.settled();
+    const setup = (await decodeLink(new URL(page.url()).hash, presetScenario)).value.scenario.cluster;
+    expect([setup.algorithm, setup.snapshots, setup.snapshotEvery]).toEqual(['paper', snapshots, interval]);
+  }
+});
+
+test('long logs are drawn once for their export, and their PNG is refused before that', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await letFall(page, 'steady.raft', 'scenario: Steady\ncluster:\n  voters: 3\nsteps:\n  when agreed: write-every 10ms\n  wait 8s\n');
+  await expect(scenarioNamed(page, 'Steady')).toBeVisible();
+  await cluster.settled();
+  await page.keyboard.press('End');
+  await cluster.openExport();
+  const dialog = dialogs(page).export;
+  // Records what the dialog says each time that the logs are put into the page to be drawn.
+  const drawings = await dialog.evaluateHandle((element: HTMLElement) => {
+    const texts: string[] = [];
+    const isLogs = (node: Node) => node instanceof HTMLElement && node.matches('section[inert]');
+    const record = (changes: MutationRecord[]) =>
+      changes.some(({ addedNodes }) => [...addedNodes].some(isLogs)) && texts.push(element.innerText);
+    new MutationObserver(record).observe(document.body, { childList: true });
+    return texts;
+  });
+  await dialogs(dialog).imageOf.selectOption('Complete logs');
+  await expect(cluster.button('Download PNG')).toBeDisabled();
+  await expect(dialog.getByRole('img')).toBeVisible({ timeout: 60_000 });
+  const downloading = page.waitForEvent('download');
+  await cluster.button('Download SVG').click();
+  expect(readFileSync(await (await downloading).path(), 'utf8')).toContain('>Logs, step');
+  const [text, ...later] = await drawings.jsonValue();
+  expect(later).toEqual([]);
+  for (const sentence of [EN.exports.picture.drawing, EN.exports.picture.tooLarge]) expect(text).toContain(sentence);
+});

@@ -1,0 +1,13 @@
+/** What an open challenge does in place of the laboratory's actions, so that their keys and buttons follow its rules. */
+import { sessionState } from './run-state.ts';
+
+export interface ChallengeControls {
+  /** Undefined outside a challenge. */
+  readonly history: { readonly canUndo: () => boolean; readonly undo: () => Promise<void> } | undefined;
+  /** Defined only while a goal that must last for some time is being held. */
+  readonly skipToVerdict: (() => Promise<void>) | undefined;
+}
+
+export const NO_CHALLENGE_CONTROLS: ChallengeControls = { history: undefined, skipToVerdict: undefined };
+
+export const challengeControls = sessionState(NO_CHALLENGE_CONTROLS);
