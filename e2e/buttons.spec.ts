@@ -172,9 +172,8 @@ test('a new cluster with the paper’s algorithm has snapshots if it has an inte
     [0, undefined],
   ]) {
     await page.keyboard.press('a');
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: /^New cluster/ })
+    await dialogs(page)
+      .scenarios.getByRole('button', { name: /^New cluster/ })
       .click();
     const form = page.locator('form');
     await form.getByRole('combobox', { name: EN.screen.cluster.algorithm }).selectOption('paper');
