@@ -44,13 +44,15 @@ async function crashInChallenge(page: Page, choose: (leader: number, followers: 
   return cluster;
 }
 
-test('a challenge that is holding its goal skips to the verdict, and shows no outcomes', async ({ page }) => {
-  const cluster = await crashInChallenge(page, (leader, [first, second]) => [first, second, leader]);
-  await cluster.button(EN.views.skipToOutcome).click();
-  await expect(learn(page).lesson).toContainText('Solved.');
-  await expect(page.getByRole('button', { name: EN.views.skipToOutcome, disabled: false })).toHaveCount(0);
-  await expect(page.locator('[data-part="side"]')).toBeHidden();
-});
+for (const name of [EN.views.skipToOutcome, EN.course.skipWait]) {
+  test(`while a challenge is holding its goal, “${name}” goes to the verdict, and shows no outcomes`, async ({ page }) => {
+    const cluster = await crashInChallenge(page, (leader, [first, second]) => [first, second, leader]);
+    await cluster.button(name).click();
+    await expect(learn(page).lesson).toContainText('Solved.');
+    await expect(page.getByRole('button', { name: EN.views.skipToOutcome, disabled: false })).toHaveCount(0);
+    await expect(page.locator('[data-part="side"]')).toBeHidden();
+  });
+}
 
 test('the skip ends where the goal stops holding', async ({ page }) => {
   const cluster = await crashInChallenge(page, (leader) => [leader]);
@@ -105,6 +107,19 @@ test('after Back to the run just left, Undo takes back its command; Forward retu
   await expect.poll(() => cluster.frame()).toBe(step);
   await page.keyboard.press('Control+z');
   await expect(page).toHaveURL(/#calm-election/);
+});
+
+test('in Present, Ctrl+Z does nothing while Undo is disabled', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=80', 'learn');
+  await cluster.follow('#leader-crash?step=60');
+  await page.keyboard.press('p');
+  await expect(page.getByRole('button', { name: 'Undo', exact: true })).toBeDisabled();
+  await cluster.settled();
+  const hash = await cluster.hash();
+  await page.keyboard.press('Control+z');
+  await cluster.settled();
+  expect(await cluster.hash()).toBe(hash);
 });
 
 test('Skip to the outcome is offered while the run has commands of the user, also after a reload', async ({ page }) => {

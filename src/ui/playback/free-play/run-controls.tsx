@@ -1,12 +1,14 @@
 /** The controls of Present's row that the laboratory has too. None starts playback: the presenter continues with →. */
 
 import type { ReactNode } from 'react';
+import { isEnabled } from '../../actions/action.ts';
+import { actionContext } from '../../actions/context.ts';
 import { runShortcut } from '../../actions/run-shortcut.ts';
+import { TIME_ACTIONS } from '../../actions/time-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useComparison } from '../../state/comparison.ts';
-import { useIsFreePlay } from '../../state/free-play.ts';
 import { CompareButton } from '../commands/compare-button.tsx';
 import { ModeSwitch, useIsManual, WaitingMessageButtons } from './manual-controls.tsx';
 import { SkipButton } from './skip-button.tsx';
@@ -15,9 +17,7 @@ export function RunControls(): ReactNode {
   const session = useSession();
   const { screen } = useText();
   const isManual = useIsManual();
-  // Undo must not open the run of an earlier slide.
-  const isFreePlay = useIsFreePlay();
-  const canUndo = useSessionState((state) => (state.canUndo && isFreePlay) || state.canUndoToChangedSlide);
+  const canUndo = useSessionState(() => isEnabled(TIME_ACTIONS.undo, actionContext(session)));
   const isCompared = useComparison() !== undefined;
   return (
     <>

@@ -218,6 +218,7 @@ export const COURSE_EN = {
   parts: { label: 'Goal progress', met: 'Met:', unmet: 'Not met:' },
   /** Both in seconds. */
   held: (held: string, needed: string) => `Held for ${held} of ${needed} s (simulated)`,
+  skipWait: 'Skip the wait',
   share: 'Share my solution',
   restart: 'Start again',
   hint: 'Hint',

@@ -190,6 +190,7 @@ export const COURSE_ZH: Catalogue['course'] = {
   unknown: (name) => `此版本的 Flotilla 没有课程“${name}”。`,
   parts: { label: '目标进度', met: '已满足：', unmet: '未满足：' },
   held: (held, needed) => `已持续 ${held} 秒，需要 ${needed} 秒（模拟时间）`,
+  skipWait: '跳过等待',
   share: '分享我的解法',
   restart: '重新开始',
   hint: '提示',
