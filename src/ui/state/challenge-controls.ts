@@ -1,4 +1,4 @@
-/** What an open challenge does in place of the laboratory's actions, so that their keys and buttons follow its rules. */
+/** The functions by which an open challenge replaces two of the laboratory's actions, for their keys and their buttons alike. */
 import { sessionState } from './run-state.ts';
 
 export interface ChallengeControls {

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { decodeLink, presetScenario } from '#scenario';
 import { EN } from '#view/text';
-import { expectCommands } from './support/challenge.ts';
-import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, learn, scenarioNamed } from './support/controls.ts';
-import { letFall } from './support/handing.ts';
-import { expect, type Locator, type Page, test } from './support/test.ts';
+import { expectCommands } from '../support/challenge.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, learn, scenarioNamed } from '../support/controls.ts';
+import { letFall } from '../support/handing.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
