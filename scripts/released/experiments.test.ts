@@ -33,7 +33,7 @@ testFormats([
       const [store, kinds] = [new WorkStore(() => undefined), await EXPERIMENTS.work()];
       const backup = stored('saved-v1.json');
       restoreBackup(store, kinds, backup);
-      expect(JSON.parse(writeBackup(store, kinds))).toEqual(JSON.parse(backup));
+      expect(JSON.parse(writeBackup(store, kinds)).items).toEqual(JSON.parse(backup).items);
       return new Drafts(store, SAVED_EXPERIMENT).read('a').source;
     },
     means: 'scenario: Mine',

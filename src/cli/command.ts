@@ -137,7 +137,7 @@ export function rejectWith(option: string, others: readonly string[], given: Rea
   if (other !== undefined) throw new UsageError(`--${other} cannot be combined with --${option}.`);
 }
 
-/** Warns of each option that has no effect beside `--option`. Released combinations must keep running, so they cannot be rejected. */
+/** Warns of each option that has no effect beside `--option`. */
 export function warnOfIgnored(option: string, others: readonly string[], given: ReadonlySet<string>, terminal: Terminal): void {
   for (const name of others) if (given.has(name)) terminal.complain(`Warning: --${name} is ignored with --${option}.`);
 }

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { fetchProgram } from '#programs';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { openBrowserSession } from './browser.ts';
 import type { Session } from './session.ts';
@@ -6,7 +7,7 @@ import type { Session } from './session.ts';
 const sessions: Session[] = [];
 
 function open(): Session {
-  const session = openBrowserSession();
+  const session = openBrowserSession(fetchProgram);
   sessions.push(session);
   return session;
 }

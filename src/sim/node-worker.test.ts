@@ -1,6 +1,7 @@
 /** A machine over a page store, whose process is replaced at each crash, answers as one in this process does. */
 import { expect, test } from 'vitest';
 import { LocalHost, type NodeInput, NodeWorker } from '#node';
+import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
 import { type MemoryDatabases, MemoryPageStore } from '#wal';
 import type { Command } from './command.ts';
@@ -39,7 +40,8 @@ function misfortunes(node: NodeId, round: number): readonly Command[] {
   return round === 11 ? [{ type: 'damage', node, where: 'middle', bit: 300 }] : [room];
 }
 
-const store = (databases: MemoryDatabases) => new NodeWorker((name) => (name === null ? undefined : new MemoryPageStore(databases, name)));
+const store = (databases: MemoryDatabases) =>
+  new NodeWorker((name) => (name === null ? undefined : new MemoryPageStore(databases, name)), fetchProgram);
 
 test.each([false, true])('every answer is the same, and so is the disk (asynchronous storage writes: %s)', async (asyncStorageWrites) => {
   const setup = { ...SETUP, asyncStorageWrites };
@@ -88,7 +90,7 @@ test('a machine without a database keeps its disk through a crash', async () => 
 test('a store that fails ends the machine with its reason', async () => {
   const databases: MemoryDatabases = new Map();
   const broken = new MemoryPageStore(databases, 'disk');
-  const worker = new NodeWorker(() => broken);
+  const worker = new NodeWorker(() => broken, fetchProgram);
   await worker.open(nodeConfig(SETUP, 1), 'disk');
   broken.close();
 

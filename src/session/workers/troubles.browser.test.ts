@@ -1,5 +1,6 @@
 /** What people are told when a browser makes trouble, and that the run goes on all the same. */
 import { afterEach, expect, test, vi } from 'vitest';
+import { fetchProgram } from '#programs';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { openBrowserSession } from '../browser.ts';
 import { memoryStorage, openDesk, stepOnWorkers } from '../session.testkit.ts';
@@ -190,7 +191,7 @@ test('a tab whose storage is switched off runs, and people are told that nothing
 
 test('a question for lasting storage that never settles holds nothing up', async () => {
   vi.spyOn(navigator.storage, 'persist').mockImplementation(() => new Promise(() => {}));
-  const session = openBrowserSession();
+  const session = openBrowserSession(fetchProgram);
   await session.settled();
   await goesOn(session);
   expect(session.store.getState().storage).toBe('indexeddb');

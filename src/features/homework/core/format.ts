@@ -170,7 +170,7 @@ export function withQuestions(result: Result, seed: number | undefined, question
   return { ...result, version: hasRuns(questions) ? RESULT_VERSION : 2, seed, questions };
 }
 
-/** Gives an assignment the lowest version that has its fields, so that earlier releases open whatever they can. */
+/** Gives an assignment the lowest version that has its fields. It cannot always be the newest, because a version below 3 has a meaning. */
 export function withVersion(assignment: Assignment): Assignment {
   const { instructions, due, items, earlier } = assignment;
   const ofItems = items.flatMap((item) => [
