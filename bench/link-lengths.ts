@@ -1,7 +1,7 @@
 /** Measures the lengths of links to presets and to five-minute sessions. */
 
 import { fetchProgram } from '#programs';
-import { type LinkLengths, presetLinkLengths, sessionLinkLengths } from '#scenario';
+import { type LinkLengths, presetLinkLengths, sessionLinkLengths } from '#testkit/scenario/sample/link-length';
 import { type Context, type Figure, figure } from './benchmark.ts';
 
 export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {

@@ -5,8 +5,9 @@
 
 import { fetchProgram } from '#programs';
 import { Random } from '#raft';
-import { decodeLink, encodeLink, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { decodeLink, encodeLink, PRESETS, presetScenario, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, HEARTBEAT_WAYS, LIMITS, LocalRun } from '#sim';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { type Context, type Figure, figure } from './benchmark.ts';
 
 export interface LinkCost {

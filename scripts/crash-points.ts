@@ -1,5 +1,6 @@
 /** `npm run crash-points`: crashes a write-ahead log at every operation boundary and every 8-byte cut of every write, and damages it at random. */
-import { checkCrashPoints, checkDamage } from '#wal';
+import { checkCrashPoints } from '#testkit/wal/check/crash-points';
+import { checkDamage } from '#testkit/wal/check/damage';
 import { atMost, runCommand, wholeNumber } from '../src/cli/command.ts';
 import { processTerminal } from '../src/cli/terminal.ts';
 import { CRASH_POINTS } from './campaign-commands.ts';

@@ -1,8 +1,8 @@
 /** `npm run etcd-chaos`: clients of etcd clusters under random faults. */
 import { atMost, runCommand, wholeNumber } from '../src/cli/command.ts';
 import { processTerminal } from '../src/cli/terminal.ts';
-import { storm } from '../src/features/etcd/core/chaos/storm.ts';
-import { complaintsAbout, watched } from '../src/features/etcd/core/chaos/verdict.ts';
+import { storm } from '../src/features/etcd/core/chaos/storm.testkit.ts';
+import { complaintsAbout, watched } from '../src/features/etcd/core/chaos/verdict.testkit.ts';
 import { ETCD_CHAOS } from './campaign-commands.ts';
 
 const terminal = processTerminal();

@@ -1,6 +1,7 @@
 /** The paper's algorithm in the page: a new cluster, its rules beside the stage, and changing one. */
-import { decodeLink, encodeLink, parseLogs, RULE_CHANGES, runScenario } from '#scenario';
+import { decodeLink, encodeLink, RULE_CHANGES, runScenario } from '#scenario';
 import { DEFAULT_SETUP } from '#sim';
+import { parseLogs } from '#testkit/scenario/given/states';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { dialogs, lab, learn, teach, transport, unfoldOptions } from '../support/controls.ts';

@@ -7,7 +7,7 @@ import { LIMITS } from '#sim';
 import { LOG_LIMITS } from '../../src/features/etcd/core/real/log.ts';
 import { MAX_LOADED } from '../../src/features/etcd/core/real/partial-replica.ts';
 import { MAX_BYTES } from '../../src/features/etcd/core/shell/budget.ts';
-import { UNKILLED } from '../../src/proof/pinned.ts';
+import { UNKILLED } from '../../src/proof/pinned.testkit.ts';
 import { constantIn, matchesIn } from './tables.testkit.ts';
 
 const count = (value: number): string => value.toLocaleString('en-US');

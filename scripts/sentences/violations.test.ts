@@ -5,7 +5,7 @@ import { LocalRun } from '#sim';
 import { describeOutcome } from '#view/step';
 import { EN } from '#view/text';
 import { chaosRun } from '../../src/proof/chaos.ts';
-import { PINNED } from '../../src/proof/pinned.ts';
+import { PINNED } from '../../src/proof/pinned.testkit.ts';
 import { eventSentences } from '../../src/view/step/step-text.ts';
 import { narratedRun } from '../../src/view/step/stories.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';

@@ -4,8 +4,9 @@
  */
 
 import type { TestProject } from 'vitest/node';
-import { PRESETS, presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { randomScenario } from '#testkit/scenario/sample/random';
 
 /** Frames of each run; and an earlier place, as far as random runs go on real workers (each of their events is a round trip). */
 const LONG = 400;

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ClientOp } from '#node';
-import { framesOfActs, PRESETS, presetScenario, randomScenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { isLinearizable } from './brute-force.testkit.ts';
 import { History } from './calls.ts';
 import { callsByKey, checkLinearizable } from './linearizability.ts';

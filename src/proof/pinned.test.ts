@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BREAK_IDS, isOfRegions } from '#raft';
 import { chaosRun } from './chaos.ts';
-import { PINNED, UNKILLED } from './pinned.ts';
+import { PINNED, UNKILLED } from './pinned.testkit.ts';
 
 test('every broken rule is caught by its pinned run, or it is said why not', () => {
   // Those of regions: view/rulebook/regions.test.ts.

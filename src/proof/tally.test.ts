@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { BREAK_IDS, BREAKS, isOfRegions, RULES, type RuleName } from '#raft';
-import { presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP } from '#sim';
 import { sampleOf } from '#testkit/sample';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { chaosRun } from './chaos.ts';
 import { CountedRun, REFUSING } from './tally.ts';
 

@@ -3,7 +3,7 @@ import { sampleSize } from '#testkit/sample';
 import { framesOfActs } from './frames-of-acts.ts';
 import { playedOnce } from './played.testkit.ts';
 import { runScenario } from './run.ts';
-import { randomScenario } from './sample/random.ts';
+import { randomScenario } from './sample/random.testkit.ts';
 import { fromCompact, toCompact } from './schema.ts';
 
 const FRAMES = 700;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LocalHost, type NodeInput, NodeWorker } from '#node';
 import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
-import { type MemoryDatabases, MemoryPageStore } from '#wal';
+import { type MemoryDatabases, MemoryPageStore } from '#testkit/wal/memory-page-store';
 import type { Command } from './command.ts';
 import { LocalRun } from './local-run.ts';
 import { type ClusterSetup, DEFAULT_SETUP, nodeConfig } from './setup.ts';

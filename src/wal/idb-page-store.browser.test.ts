@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { deleteDatabase, IdbPageStore, listDatabases } from './idb-page-store.ts';
+import { listDatabases } from './databases.testkit.ts';
+import { deleteDatabase, IdbPageStore } from './idb-page-store.ts';
 import { loaded, pageStoreContract } from './page-store.testkit.ts';
 import { walContract } from './wal-contract.testkit.ts';
 

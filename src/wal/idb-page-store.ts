@@ -142,21 +142,6 @@ export class IdbPageStore implements PageStore {
   }
 }
 
-/** The one call of IndexedDB that idb does not wrap; stated here so that the pure floors compile without the DOM's types. */
-interface DatabaseList {
-  databases(): Promise<readonly { readonly name?: string }[]>;
-}
-
-/** Names of the databases that begin with `prefix`; none where the browser does not tell. */
-export async function listDatabases(prefix: string): Promise<readonly string[]> {
-  try {
-    const all = await (globalThis as unknown as { readonly indexedDB: DatabaseList }).indexedDB.databases();
-    return all.flatMap(({ name }) => (name?.startsWith(prefix) ? [name] : [])).sort();
-  } catch {
-    return [];
-  }
-}
-
 /** Deletes a database. `blocked`: it is open elsewhere and will go once it is closed there. */
 export async function deleteDatabase(name: string): Promise<StoreDone> {
   try {

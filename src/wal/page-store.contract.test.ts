@@ -1,7 +1,8 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { deleteDatabase, IdbPageStore, listDatabases } from './idb-page-store.ts';
-import { type MemoryDatabases, MemoryPageStore } from './memory-page-store.ts';
+import { listDatabases } from './databases.testkit.ts';
+import { deleteDatabase, IdbPageStore } from './idb-page-store.ts';
+import { type MemoryDatabases, MemoryPageStore } from './memory-page-store.testkit.ts';
 import { loaded, pageStoreContract } from './page-store.testkit.ts';
 
 let names = 0;
@@ -97,7 +98,6 @@ test('without IndexedDB the store says that it is unavailable', async () => {
   try {
     Reflect.deleteProperty(globalThis, 'indexedDB');
     expect(await new IdbPageStore(fresh()).load()).toMatchObject({ ok: false, failure: { reason: 'unavailable' } });
-    expect(await listDatabases('')).toEqual([]);
   } finally {
     Object.defineProperty(globalThis, 'indexedDB', { value: kept, configurable: true, writable: true });
   }

@@ -1,7 +1,7 @@
 /** A log whose durable level is mirrored to a page store: what the store gives back is what the disk would have given. */
 import { expect, test } from 'vitest';
-import { differenceOf } from './check/crash-points.ts';
-import { ExpectedLog, WORKLOAD_SEGMENT_BYTES, Workload } from './check/workload.ts';
+import { differenceOf } from './check/crash-points.testkit.ts';
+import { ExpectedLog, WORKLOAD_SEGMENT_BYTES, Workload } from './check/workload.testkit.ts';
 import { Disk } from './disk.ts';
 import { loaded, type MakeStore, mirror } from './page-store.testkit.ts';
 import { recover } from './recover.ts';

@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto';
 import { IdbPageStore } from './idb-page-store.ts';
-import { type MemoryDatabases, MemoryPageStore } from './memory-page-store.ts';
+import { type MemoryDatabases, MemoryPageStore } from './memory-page-store.testkit.ts';
 import { walContract } from './wal-contract.testkit.ts';
 
 const databases: MemoryDatabases = new Map();

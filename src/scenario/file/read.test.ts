@@ -10,7 +10,7 @@ import { playedOnce } from '../played.testkit.ts';
 import { PRESETS, presetScenario } from '../presets/library.ts';
 import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { runScenario } from '../run.ts';
-import { randomScenario } from '../sample/random.ts';
+import { randomScenario } from '../sample/random.testkit.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { FILE_VERBS } from './command.ts';
 import { printScenarioFile } from './print.ts';

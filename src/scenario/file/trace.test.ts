@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { framesOfActs } from '../frames-of-acts.ts';
 import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
-import { randomScenario } from '../sample/random.ts';
+import { randomScenario } from '../sample/random.testkit.ts';
 import type { Scenario } from '../scenario.ts';
 import { readTrace, type TraceVerdict, verifyTrace, writeTrace } from './trace.ts';
 

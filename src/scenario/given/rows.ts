@@ -40,12 +40,6 @@ class RowError extends Error {
   }
 }
 
-/** Reads the rows of a `logs:` block, without its heading. Never throws. */
-export function parseLogs(text: string): ReadLogs {
-  const lines = text.split(/\r\n|\r|\n/).map((line, at) => ({ text: line, line: at + 1, at: 1 }));
-  return readRows(lines.filter((line) => line.text.trim() !== ''));
-}
-
 /** `line` is where an error about the whole block is reported. */
 export function readRows(texts: readonly RowText[], line = 1): ReadLogs {
   const problems: FileProblem[] = [];

@@ -1,7 +1,13 @@
 /** States for the tests of given logs. */
 import type { Random } from '#raft';
 import type { GivenLogs } from '#sim';
-import { logsOfTerms, parseLogs } from './rows.ts';
+import { logsOfTerms, type ReadLogs, readRows } from './rows.ts';
+
+/** Reads the rows of a `logs:` block, without its heading. Never throws. */
+export function parseLogs(text: string): ReadLogs {
+  const lines = text.split(/\r\n|\r|\n/).map((line, at) => ({ text: line, line: at + 1, at: 1 }));
+  return readRows(lines.filter((line) => line.text.trim() !== ''));
+}
 
 /** Rows without their node numbers, separated by `/`. */
 export function rows(text: string): GivenLogs {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { playPresetBeats, presetScenario } from './library.ts';
+import { playPresetBeats } from './beats.testkit.ts';
+import { presetScenario } from './library.ts';
 import type { PresetBeats } from './playable-preset.ts';
 
 function beatsOf(id: string, seed?: number): PresetBeats {

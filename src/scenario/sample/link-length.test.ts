@@ -4,8 +4,8 @@ import { decodeLink } from '../link/decode-link.ts';
 import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
-import { sessionLinkLengths } from './link-length.ts';
-import { recordedSession } from './recorded-session.ts';
+import { sessionLinkLengths } from './link-length.testkit.ts';
+import { recordedSession } from './recorded-session.testkit.ts';
 
 /** Those of presets are measured in link/fuzz.test.ts, which has them all. */
 test('links of ten sessions of five minutes have fewer than 2,000 characters at the median', async () => {

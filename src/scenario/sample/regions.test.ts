@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
-import { randomScenario } from './random.ts';
+import { randomScenario } from './random.testkit.ts';
 
 /** The keys of random scenarios are x, y and z. */
 const REGIONS = [

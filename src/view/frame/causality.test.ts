@@ -2,8 +2,9 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { randomScenario, runScenario } from '#scenario';
+import { runScenario } from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { processorMillis } from '#testkit/sim/processor-time';
 import { settledRun, until } from '#testkit/sim/run';
 import { causesOf, effectsOf, extendCausality, future, past } from './causality.ts';

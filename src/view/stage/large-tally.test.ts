@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { randomScenario, runScenario } from '#scenario';
+import { runScenario } from '#scenario';
 import { lastIndexOf } from '#sim';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { copiesOf } from '../frame/majority.ts';
 import { EN } from '../text/en.ts';
 import { largeTallyLines, rankTallies } from './large-tally.ts';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { PRESETS, randomScenario, readScenarioFile, runScenario, runScenarioFile } from '#scenario';
+import { PRESETS, readScenarioFile, runScenario, runScenarioFile } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { EN } from '../text/index.ts';
 import { marksOf } from './mark.ts';
 import { stepAt } from './step.ts';

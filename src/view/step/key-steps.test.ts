@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { framesOfActs, randomScenario } from '#scenario';
+import { framesOfActs } from '#scenario';
 import { lastIdOf, leaderOf, nodeIn } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { EN } from '../text/en.ts';
 import { linesOf, lostWriteHeadline, momentHeadline, stepAt } from './index.ts';
 import { lostWriteIn } from './replication/lost-write.ts';

@@ -1,8 +1,9 @@
 /** Compares the marks of random runs with their frames. */
 import { expect, test } from 'vitest';
-import { framesOfActs, randomScenario } from '#scenario';
+import { framesOfActs } from '#scenario';
 import { entryAt, nodeIn, nodeOf } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { entryLabel } from '../log/contents.ts';
 import { messageContent } from '../stage/message-content.ts';
 import { namedMeters } from '../stage/tally.ts';

@@ -1,11 +1,12 @@
 /** Nothing that the core decided is told without its reason: all presets, and up to 100 random runs. */
 
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { settledRun, until } from '#testkit/sim/run';
 import { EN } from '../text/en.ts';
 import { narrate } from './clauses.testkit.ts';

@@ -1,10 +1,11 @@
 /** A call without a response has a cause, and it is named: all presets, and 200 random runs, once nothing is done any more. */
 
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { EN } from '../text/en.ts';
 import { whyNot } from './not.ts';
 

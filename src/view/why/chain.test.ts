@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { settledRun, until } from '#testkit/sim/run';
 import { extendCausality, past } from '../frame/causality.ts';
 import type { Chain } from './chain.ts';

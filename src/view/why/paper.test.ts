@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
-import { framesOfActs, playPresetBeats, presetScenario } from '#scenario';
+import { framesOfActs, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, LocalRun } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { playPresetBeats } from '#testkit/scenario/presets/beats';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { namedType } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';

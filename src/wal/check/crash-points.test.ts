@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
 import { openWal } from '../read.ts';
 import { type Recovery, recover } from '../recover.ts';
-import { checkCrashPoints } from './crash-points.ts';
-import { checkDamage } from './damage.ts';
+import { checkCrashPoints } from './crash-points.testkit.ts';
+import { checkDamage } from './damage.testkit.ts';
 
 test('every crash of a log with many cuts, truncations and snapshots comes back with exactly what survived', () => {
   const report = checkCrashPoints(1, sampleSize(520, 200));

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { randomScenario, runScenario } from '#scenario';
+import { runScenario } from '#scenario';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { extendInsides, machineOf, smallSteps, writtenBy } from '../core/index.ts';
 import { innerAfter } from './inner.ts';
 import { tallyOf } from './tally.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseLogs, RULE_CHANGES } from '#scenario';
+import { RULE_CHANGES } from '#scenario';
 import { LocalRun } from '#sim';
+import { parseLogs } from '#testkit/scenario/given/states';
 import { EN } from '#view/text';
 import { check, finish } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from '../core/paper/changes.ts';

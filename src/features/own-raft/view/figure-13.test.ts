@@ -6,7 +6,6 @@ import {
   editLogs,
   encodeLink,
   logsOfFrame,
-  parseLogs,
   presetScenario,
   printLogs,
   printScenarioFile,
@@ -14,6 +13,7 @@ import {
   runScenario,
 } from '#scenario';
 import { LocalRun } from '#sim';
+import { parseLogs } from '#testkit/scenario/given/states';
 import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 import { paperGroundsOf, questionsFor, whyNot } from '#view/why';

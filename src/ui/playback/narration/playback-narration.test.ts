@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { PRESETS, randomScenario } from '#scenario';
+import { PRESETS } from '#scenario';
 import { entriesOf } from '#sim';
 import { sampleOf, sampleSize } from '#testkit/sample';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { openDesk } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
 import { entryName } from '#view/log';

@@ -1,7 +1,8 @@
 /** The cause of a step is drawn on every screen, also in runs that nobody has staged. */
 import { describe, expect, test } from 'vitest';
-import { randomScenario, runScenario } from '#scenario';
+import { runScenario } from '#scenario';
 import { sampleSize } from '#testkit/sample';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { causeFaults } from './cause.testkit.ts';
 import { mountStage } from './mount.testkit.ts';
 import { USUAL_SCREENS } from './screens.testkit.ts';

@@ -1,7 +1,8 @@
 /** A node's badge, note and client keep their places from step to step. */
 import { expect, test } from 'vitest';
-import { randomScenario, runScenario } from '#scenario';
+import { runScenario } from '#scenario';
 import { sampleSize } from '#testkit/sample';
+import { randomScenario } from '#testkit/scenario/sample/random';
 import { mountStage } from './mount.testkit.ts';
 import { LAPTOP, PHONE } from './screens.testkit.ts';
 

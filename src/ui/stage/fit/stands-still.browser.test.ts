@@ -3,9 +3,10 @@
  * The step's subject is always in sight.
  */
 import { expect, test } from 'vitest';
-import { bookmarksOf, playPresetBeats, presetScenario, runScenario } from '#scenario';
+import { bookmarksOf, presetScenario, runScenario } from '#scenario';
 import { Moments } from '#sim';
 import { sampleSize } from '#testkit/sample';
+import { playPresetBeats } from '#testkit/scenario/presets/beats';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { OUTCOMES, stepAt, stopsOf } from '#view/step';
 import { mountStage } from './mount.testkit.ts';

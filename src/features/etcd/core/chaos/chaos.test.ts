@@ -1,8 +1,8 @@
 /** What the campaign beside this file looks for is found when it is there. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { Leases } from '../store/leases.ts';
-import { storm } from './storm.ts';
-import { complaintsAbout } from './verdict.ts';
+import { storm } from './storm.testkit.ts';
+import { complaintsAbout } from './verdict.testkit.ts';
 
 /** A holder of the lock is cut off, and another one is given it. */
 const CANARY = 17;

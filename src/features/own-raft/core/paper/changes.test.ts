@@ -1,7 +1,8 @@
 /** The built-in program under the checker, and the changed rules. `FLOTILLA_OWN_RUNS=500` gives the full evidence. */
 import { expect, test } from 'vitest';
-import { parseLogs, RULE_CHANGES } from '#scenario';
+import { RULE_CHANGES } from '#scenario';
 import { sampleSize } from '#testkit/sample';
+import { parseLogs } from '#testkit/scenario/given/states';
 import { edited, native } from '../../programs.testkit.ts';
 import { type CheckOptions, check, finish } from '../check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from './changes.ts';

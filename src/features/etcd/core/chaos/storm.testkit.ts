@@ -3,7 +3,7 @@ import type { Operation } from '#proof';
 import { type NodeId, Random } from '#raft';
 import { type Command, DEFAULT_SETUP, LocalRun, leaderOf } from '#sim';
 import { PROGRAM } from '../program.ts';
-import { Clients, LEASED, LOCK } from './clients.ts';
+import { Clients, LEASED, LOCK } from './clients.testkit.ts';
 
 const SETUP = { ...DEFAULT_SETUP, voters: 3, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, etcd: true };
 /** Virtual microseconds. */

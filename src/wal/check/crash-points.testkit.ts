@@ -7,7 +7,7 @@ import type { Disk } from '../disk.ts';
 import type { DiskPage } from '../disk-image.ts';
 import { type Recovery, recover } from '../recover.ts';
 import { listSegments } from '../segments.ts';
-import { ExpectedLog, WORKLOAD_SEGMENT_BYTES, Workload } from './workload.ts';
+import { ExpectedLog, WORKLOAD_SEGMENT_BYTES, Workload } from './workload.testkit.ts';
 
 export interface CrashPointReport {
   /** Calls of the log's life. */

@@ -1,7 +1,7 @@
 /** Whether what clients of an etcd cluster were told is right, whatever happened to its machines. */
 import { checkLinearizable } from '#proof';
 import type { Frame } from '#sim';
-import { type Clients, LEASED, LOCK } from './clients.ts';
+import { type Clients, LEASED, LOCK } from './clients.testkit.ts';
 
 /** What is wrong after a storm and the calm behind it, in words; nothing: all is right. */
 export function complaintsAbout(clients: Clients): readonly string[] {

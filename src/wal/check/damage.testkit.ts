@@ -11,8 +11,8 @@ import { type Recovery, recover } from '../recover.ts';
 import { listSegments, walPath } from '../segments.ts';
 import { snapshotFiles } from '../snapshot-file.ts';
 import { alignUp } from '../tail.ts';
-import { differenceOf, isSameEntry } from './crash-points.ts';
-import { ExpectedLog, type Meaning, WORKLOAD_SEGMENT_BYTES, Workload } from './workload.ts';
+import { differenceOf, isSameEntry } from './crash-points.testkit.ts';
+import { ExpectedLog, type Meaning, WORKLOAD_SEGMENT_BYTES, Workload } from './workload.testkit.ts';
 
 export type DamageKind =
   'bit-flip' | 'zeroed-sector' | 'misdirected-write' | 'overwritten' | 'missing-file' | 'snapshot-file' | 'foreign-file' | 'torn-sector';

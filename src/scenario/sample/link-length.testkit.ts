@@ -3,7 +3,7 @@ import type { RunOptions } from '#sim';
 import { encodeLink } from '../link/codec.ts';
 import { PRESETS, presetScenario } from '../presets/library.ts';
 import type { Scenario } from '../scenario.ts';
-import { recordedSession } from './recorded-session.ts';
+import { recordedSession } from './recorded-session.testkit.ts';
 
 /** Of three to 25 nodes. */
 const OPENED = [
