@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { EN } from '../text/en.ts';
-import { fileProblemText, fileStem, fileTroubleText } from './file-words.ts';
+import { fileStem } from './file-stem.ts';
+import { fileProblemText, fileTroubleText } from './file-words.ts';
 
 test('what is wrong is a sentence, with that of a condition in it', () => {
   expect(fileProblemText(EN, { code: 'unknown-verb', found: 'explode' })).toBe('Unknown command “explode”.');
