@@ -4,6 +4,7 @@
  * It equals etcd's test environment, quirks included: a node that receives a snapshot does not push it onto its history, and
  * a Ready with both a snapshot and entries is refused. Neither is how a real node behaves.
  */
+import { concatBytes } from '#common';
 import type { Config, ConfState, Entry, HardState, Index, Message, MessageType, NodeId, RaftState, Ready, Snapshot, Storage } from '#raft';
 import {
   APPEND_THREAD,
@@ -313,8 +314,5 @@ function withHistory(storage: MemoryStorage, history: () => readonly Snapshot[])
 }
 
 function concatenated(before: Uint8Array | undefined, update: Uint8Array | undefined): Uint8Array {
-  const bytes = new Uint8Array((before?.length ?? 0) + (update?.length ?? 0));
-  if (before !== undefined) bytes.set(before);
-  if (update !== undefined) bytes.set(update, before?.length ?? 0);
-  return bytes;
+  return concatBytes([before, update].filter((bytes) => bytes !== undefined));
 }

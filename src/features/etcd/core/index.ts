@@ -11,7 +11,7 @@ export { ERRORS, isError } from './api/errors.ts';
 export type * from './api/requests.ts';
 export type * from './api/responses.ts';
 export type { Bytes } from './bytes.ts';
-export { bytesOf, bytesOfText, dataOf, textOfBytes } from './bytes.ts';
+export { bytesOfText, textOfBytes } from './bytes.ts';
 export type { Client, Watching } from './client/client.ts';
 export { WATCH } from './client/client.ts';
 export { RemoteClient } from './client/remote-client.ts';

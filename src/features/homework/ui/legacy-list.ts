@@ -2,7 +2,7 @@
  * Decodes a class list that version 1 of the stored grading holds in a code page, or in UTF-16 without a byte order mark. The stored
  * decisions name its columns and rows by the texts that this guess gives, so it must never change. New lists are never guessed.
  */
-import { latin1Bytes, latin1Text } from '#input';
+import { latin1Bytes, latin1Text } from '#common';
 import { type TableText, unicodeText } from '../core/index.ts';
 
 export function legacyListText(bytes: Uint8Array): TableText {

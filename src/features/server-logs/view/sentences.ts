@@ -1,4 +1,5 @@
 /** What happened, in words. */
+import { capitalized as withCapital } from '#common';
 import {
   type Code,
   type DurationRange,
@@ -76,7 +77,7 @@ export function memberNames(text: IncidentText, labels: readonly string[]): stri
 /** Capitalizes "this member" at the beginning of a sentence. A real name keeps its spelling. */
 export function capitalized({ serverLogs: { thisMember, memberOfLog } }: IncidentText, sentence: string): string {
   const isNameless = sentence.startsWith(thisMember) || sentence.replace(/\d+/, '0').startsWith(memberOfLog('0'));
-  return isNameless ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
+  return isNameless ? withCapital(sentence) : sentence;
 }
 
 const GUIDE = 'https://etcd.io/docs/v3.6/op-guide/';

@@ -3,8 +3,9 @@
  *
  * The node reads its log from the root of the disk, so one data directory at a time is mounted there. All other files are under `files/`.
  */
+import { latin1Bytes, latin1Text } from '#common';
 import type { Disk } from '#wal';
-import { bytesOf, bytesOfText, dataOf, textOfBytes } from '../bytes.ts';
+import { bytesOfText, textOfBytes } from '../bytes.ts';
 
 const ROOT = 'files';
 /** Holds the name of the mounted data directory. */
@@ -27,14 +28,14 @@ export function normalPath(path: string): string {
 
 export function readJson<T>(disk: Disk, path: string): T | undefined {
   const file = disk.read(path);
-  return file && (JSON.parse(textOfBytes(bytesOf(file.buffer.subarray(0, file.used)))) as T);
+  return file && (JSON.parse(textOfBytes(latin1Text(file.buffer.subarray(0, file.used)))) as T);
 }
 
 /** Settings and metadata are small, and are written even if the disk is full. */
 export function writeJson(disk: Disk, path: string, value: unknown): void {
   const { capacity } = disk;
   disk.capacity = Number.MAX_SAFE_INTEGER;
-  disk.put(path, dataOf(bytesOfText(JSON.stringify(value))));
+  disk.put(path, latin1Bytes(bytesOfText(JSON.stringify(value))));
   disk.capacity = capacity;
 }
 

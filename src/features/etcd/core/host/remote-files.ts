@@ -1,7 +1,8 @@
 /** The transport of `scp`: reads and writes the files of another machine over the simulated network. */
+import { latin1Bytes, latin1Text } from '#common';
 import type { PeerMessage } from '#node';
 import { type Message, message, type NodeId } from '#raft';
-import { type Bytes, bytesOf, bytesOfText, dataOf, textOfBytes } from '../bytes.ts';
+import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import { type Task, waitFor } from '../server/task.ts';
 import { FileError, type Files } from './files.ts';
 
@@ -45,7 +46,7 @@ export class RemoteFiles {
   /** False if the message is not for the shell. */
   hear({ from, context, isForShell }: PeerMessage): boolean {
     if (isForShell !== true || context === undefined) return false;
-    const { id, request, response } = JSON.parse(textOfBytes(bytesOf(context))) as Packet;
+    const { id, request, response } = JSON.parse(textOfBytes(latin1Text(context))) as Packet;
     if (request !== undefined) this.post(from, { id, response: this.serve(request) });
     else if (this.responses.has(id)) this.responses.set(id, response);
     return true;
@@ -54,8 +55,8 @@ export class RemoteFiles {
   private serve({ path, name, content }: Request): Response {
     const { files } = this;
     try {
-      if (content === undefined) return { content: bytesOf(files.read(path)) };
-      files.write(files.kindOf(path) === 'directory' || path.endsWith('/') ? `${path || '.'}/${name}` : path, dataOf(content));
+      if (content === undefined) return { content: latin1Text(files.read(path)) };
+      files.write(files.kindOf(path) === 'directory' || path.endsWith('/') ? `${path || '.'}/${name}` : path, latin1Bytes(content));
       return { content: '' };
     } catch (error) {
       if (error instanceof FileError) return { error: error.message };
@@ -64,7 +65,7 @@ export class RemoteFiles {
   }
 
   private post(to: NodeId, packet: Packet): void {
-    const context = dataOf(bytesOfText(JSON.stringify(packet)));
+    const context = latin1Bytes(bytesOfText(JSON.stringify(packet)));
     const sent: PeerMessage = { ...message('gRPC', { to, from: this.node, context }), isForShell: true };
     this.send(sent);
   }

@@ -2,10 +2,11 @@
  * What members ask each other beside Raft: a follower that needs the leader's word on a lease, a terminal whose endpoint is another member. A
  * question, its answer and each thing that a watch tells are a message of the simulated network.
  */
+import { latin1Bytes, latin1Text } from '#common';
 import { type Message, message, type NodeId } from '#raft';
 import type { Answer, Call, CallType } from '../api/calls.ts';
 import type { EtcdError } from '../api/errors.ts';
-import { bytesOf, bytesOfText, dataOf, textOfBytes } from '../bytes.ts';
+import { bytesOfText, textOfBytes } from '../bytes.ts';
 import type { Client, Watching } from '../client/client.ts';
 import type { Server } from '../server/server.ts';
 import { type Task, untilLate } from '../server/task.ts';
@@ -191,12 +192,12 @@ const WAITING: EtcdError = { code: 'Unknown', text: 'no answer yet' };
 /** JSON, with the whole numbers of 64 bits that it lacks. */
 function written(said: Said): Uint8Array {
   const text = JSON.stringify(said, (_, value: unknown) => (typeof value === 'bigint' ? { int64: String(value) } : value));
-  return dataOf(bytesOfText(text));
+  return latin1Bytes(bytesOfText(text));
 }
 
 /** Other members of the lab are the only ones who write it. */
 function read(data: Uint8Array): Said | undefined {
   const revive = (_: string, value: unknown) =>
     typeof value === 'object' && value !== null && 'int64' in value ? BigInt(String(value.int64)) : value;
-  return JSON.parse(textOfBytes(bytesOf(data)), revive) as Said;
+  return JSON.parse(textOfBytes(latin1Text(data)), revive) as Said;
 }

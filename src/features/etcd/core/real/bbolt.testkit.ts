@@ -1,5 +1,5 @@
 /** Writes etcd databases in bbolt's format, of any size, without holding them in memory. */
-import { dataOf } from '../bytes.ts';
+import { latin1Bytes } from '#common';
 import type { Change } from '../store/change.ts';
 import { KEY_VALUE } from '../wire/key-value.ts';
 import { encode, make } from '../wire/schema.ts';
@@ -51,7 +51,7 @@ export function writeBolt(write: Write, buckets: Readonly<Record<string, Iterabl
     const last = writePage(pending, kind);
     return pages.length === 0 ? last[1] : writeTree([...pages, last], 'branch');
   };
-  const roots = Object.entries(buckets).map(([name, pairs]): Pair => [dataOf(name), writeTree(pairs, 'leaf')]);
+  const roots = Object.entries(buckets).map(([name, pairs]): Pair => [latin1Bytes(name), writeTree(pairs, 'leaf')]);
   const root = viewOf(writeTree(roots, 'buckets')).getUint32(0, true);
   for (const id of [0, 1]) {
     const page = new Uint8Array(pageSize);
@@ -73,7 +73,7 @@ export function* keyBucket(changes: Iterable<Change>): Iterable<Pair> {
 }
 
 export function metaBucket(numbers: Readonly<Record<string, number>>): Iterable<Pair> {
-  return Object.entries(numbers).map(([name, number]) => [dataOf(name), bigEndian(number)]);
+  return Object.entries(numbers).map(([name, number]) => [latin1Bytes(name), bigEndian(number)]);
 }
 
 function bigEndian(number: number): Uint8Array {

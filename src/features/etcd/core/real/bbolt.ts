@@ -2,7 +2,8 @@
  * A read-only reader of bbolt files, the format of etcd's database. It holds one window of the file at a time and checks every offset,
  * because only the two meta pages have a checksum.
  */
-import { type Bytes, bytesOf } from '../bytes.ts';
+import { latin1Text } from '#common';
+import type { Bytes } from '../bytes.ts';
 import { FileError, type Progress, type ReadableFile } from './files.ts';
 
 const MAGIC = 0xed0c_daed;
@@ -91,7 +92,7 @@ export class BoltFile {
     if (meta.pageCount * meta.pageSize > file.size) throw new FileError('truncated', file.name, file.size);
     const bolt = new BoltFile(file, meta, first === undefined || second === undefined);
     await (await bolt.tree(meta.root)).scan((items) => {
-      for (const item of items) bolt.roots.set(bytesOf(item.key), bolt.rootOf(item));
+      for (const item of items) bolt.roots.set(latin1Text(item.key), bolt.rootOf(item));
     });
     return bolt;
   }

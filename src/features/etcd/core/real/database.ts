@@ -1,8 +1,10 @@
 /** etcd's database: `member/snap/db`, or the file that `etcdctl snapshot save` writes, which is the same with a SHA-256 checksum appended. */
+
 import { sha256 } from '@noble/hashes/sha2.js';
+import { latin1Text } from '#common';
 import { ALARMS, type LeaseId, type MemberId, type Revision } from '../api/requests.ts';
 import type { AlarmMember } from '../api/responses.ts';
-import { type Bytes, bytesOf } from '../bytes.ts';
+import type { Bytes } from '../bytes.ts';
 import { decodeContext, type MemberContext } from '../replica/members.ts';
 import { choice, decode, int, int64, type Schema, schema, uint64 } from '../wire/schema.ts';
 import { BoltFile, type Item, viewOf } from './bbolt.ts';
@@ -65,7 +67,7 @@ export async function openDatabase(file: ReadableFile, progress?: Progress): Pro
     });
     return leaves.flat();
   };
-  const readMap = async (name: Bytes) => new Map(await readAll(name, ({ key, value }) => [bytesOf(key), bytesOf(value)] as const));
+  const readMap = async (name: Bytes) => new Map(await readAll(name, ({ key, value }) => [latin1Text(key), latin1Text(value)] as const));
   const meta = new Map(await readAll('meta', metaNumber));
   const passes = isSnapshot ? 2 : 1;
   const pass = (number: number) => (done: number, total: number) => progress?.(number + done / total, passes);
@@ -84,7 +86,7 @@ export async function openDatabase(file: ReadableFile, progress?: Progress): Pro
     leases: await readAll('lease', ({ value }) => decode(LEASE, value)),
     alarms: await readAll('alarm', ({ key }) => decode(ALARM, key)),
     members: await readAll('members', ({ value }) => decodeContext(value)),
-    removedMembers: await readAll('members_removed', ({ key }) => memberIdOf(bytesOf(key))),
+    removedMembers: await readAll('members_removed', ({ key }) => memberIdOf(latin1Text(key))),
     clusterVersion: (await readMap('cluster')).get('clusterVersion') ?? '',
     isAuthEnabled: (await readMap('auth')).get('authEnabled') === '\x01',
     history,
@@ -93,7 +95,7 @@ export async function openDatabase(file: ReadableFile, progress?: Progress): Pro
 
 /** Parses the items of the `meta` bucket that are numbers; others count as 0. */
 function metaNumber({ key, value }: Item): readonly [Bytes, number] | undefined {
-  const name = bytesOf(key);
+  const name = latin1Text(key);
   if (!META_NUMBERS.includes(name)) return [name, 0];
   if (value.length < 8) return undefined;
   const number = Number(viewOf(value).getBigInt64(0));
@@ -111,5 +113,5 @@ async function verifyChecksum(file: ReadableFile, progress: Progress): Promise<v
     await progress(offset, end);
     hash.update(await file.read(offset, Math.min(PIECE, end - offset)));
   }
-  if (bytesOf(hash.digest()) !== bytesOf(await file.read(end, CHECKSUM_BYTES))) throw new FileError('bad-checksum', file.name);
+  if (latin1Text(hash.digest()) !== latin1Text(await file.read(end, CHECKSUM_BYTES))) throw new FileError('bad-checksum', file.name);
 }

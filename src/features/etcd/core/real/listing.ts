@@ -1,7 +1,8 @@
 /** Reads the keys of an opened store at a revision, one page at a time. */
+import { latin1Text } from '#common';
 import type { Revision } from '../api/requests.ts';
 import type { AlarmMember, KeyValue } from '../api/responses.ts';
-import { type Bytes, bytesOf, compareBytes } from '../bytes.ts';
+import { type Bytes, compareBytes } from '../bytes.ts';
 import type { Change } from '../store/change.ts';
 import type { Database, StoredLease } from './database.ts';
 import type { Progress } from './files.ts';
@@ -80,7 +81,7 @@ export async function listKeys({ database, changes }: RealStore, query: KeyQuery
     if ('value' in found) keys.push({ ...found, value: found.value.slice(0, valueBytes), valueSize: found.value.length });
     else if (database !== undefined) {
       const { valueOffset, ...fields } = found;
-      keys.push({ ...fields, value: bytesOf(await database.file.read(valueOffset, Math.min(found.valueSize, valueBytes))) });
+      keys.push({ ...fields, value: latin1Text(await database.file.read(valueOffset, Math.min(found.valueSize, valueBytes))) });
     }
   }
   return { keys, count, skipped };

@@ -1,12 +1,13 @@
 /** How the ids of members and of their cluster come about. */
 
 import { sha1 } from '@noble/hashes/legacy.js';
+import { latin1Bytes } from '#common';
 import type { MemberId } from '../api/requests.ts';
-import { type Bytes, dataOf } from '../bytes.ts';
+import type { Bytes } from '../bytes.ts';
 
 /** `token`: the cluster's, for founding members; for one added later the Unix time in seconds. */
 export function memberIdOf(peerUrls: readonly Bytes[], token: string): MemberId {
-  return firstEight(dataOf([...peerUrls].sort().join('') + token));
+  return firstEight(latin1Bytes([...peerUrls].sort().join('') + token));
 }
 
 export function clusterIdOf(founders: readonly MemberId[]): bigint {

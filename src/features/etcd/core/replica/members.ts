@@ -1,8 +1,9 @@
 /** Who belongs to the cluster, as the applied configuration changes have it. */
+import { latin1Bytes, latin1Text } from '#common';
 import type { ConfChangeV2, NodeId } from '#raft';
 import { ERRORS, type EtcdError } from '../api/errors.ts';
 import type { MemberId } from '../api/requests.ts';
-import { type Bytes, bytesOf, bytesOfText, dataOf, textOfBytes } from '../bytes.ts';
+import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 
 export interface Member {
   readonly id: MemberId;
@@ -128,12 +129,12 @@ export class Members {
 export function encodeContext({ id, peerUrls, name, isLearner, isPromotion }: MemberContext): Uint8Array {
   const urls = isPromotion ? null : peerUrls.map(textOfBytes);
   const rest = { peerURLs: urls, isLearner: isLearner || undefined, name: name && textOfBytes(name), isPromote: isPromotion || undefined };
-  return dataOf(bytesOfText(`{"id":${id},${JSON.stringify(rest).slice(1)}`));
+  return latin1Bytes(bytesOfText(`{"id":${id},${JSON.stringify(rest).slice(1)}`));
 }
 
 /** Undefined if the bytes name no member. */
 export function decodeContext(data: Uint8Array): MemberContext | undefined {
-  const text = textOfBytes(bytesOf(data));
+  const text = textOfBytes(latin1Text(data));
   const id = /^\{"id":(\d{1,20})[,}]/.exec(text)?.[1];
   if (id === undefined) return undefined;
   const { peerURLs, name = '', isLearner, isPromote } = parse(text);

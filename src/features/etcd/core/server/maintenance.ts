@@ -1,8 +1,8 @@
 /** Status, hash, defragmentation and moving the lead: asked of one member, about itself. */
+import { latin1Text } from '#common';
 import { NONE } from '#raft';
 import type { Answer, Calls } from '../api/calls.ts';
 import { ERRORS, isError } from '../api/errors.ts';
-import { bytesOf } from '../bytes.ts';
 import { encodeBackup } from '../replica/backup.ts';
 import { CLUSTER_VERSION, VERSION } from './config.ts';
 import type { Server } from './server.ts';
@@ -50,7 +50,7 @@ export function* defragment(server: Server): Task<Answer<'defragment'>> {
 /** Like etcd's, it needs no quorum: the backup has what this member has applied. */
 // biome-ignore lint/correctness/useYield: it does not wait.
 export function* snapshot({ replica, file }: Server): Task<Answer<'snapshot'>> {
-  return { file: bytesOf(encodeBackup({ state: replica.encode(), size: file.size })) };
+  return { file: latin1Text(encodeBackup({ state: replica.encode(), size: file.size })) };
 }
 
 export function* moveLeader(server: Server, { target }: Calls['moveLeader'][0]): Task<Answer<'moveLeader'>> {

@@ -3,11 +3,12 @@
  *
  * Whoever hosts it gives it what the core has committed and confirmed, and tells it the time. Times in milliseconds.
  */
+import { latin1Text } from '#common';
 import { type ConfChangeV2, type Index, NONE, type NodeId, type RawNode } from '#raft';
 import type { Answer, Call, CallType } from '../api/calls.ts';
 import { ERRORS, type EtcdError, isError } from '../api/errors.ts';
 import type { ResponseHeader } from '../api/responses.ts';
-import { type Bytes, bytesOf } from '../bytes.ts';
+import type { Bytes } from '../bytes.ts';
 import type { Watching } from '../client/client.ts';
 import { costOf } from '../replica/cost.ts';
 import { type Applied, Replica } from '../replica/replica.ts';
@@ -143,7 +144,7 @@ export class Server {
 
   applyConfChange(change: ConfChangeV2, index: Index): EtcdError | undefined {
     const refused = this.replica.applyConfChange(change, index);
-    const context = bytesOf(change.context ?? new Uint8Array());
+    const context = latin1Text(change.context ?? new Uint8Array());
     if (this.changes.has(context)) this.changes.set(context, { refused });
     return refused;
   }
@@ -275,7 +276,7 @@ export class Server {
 
   /** Proposes a change of members; gives why it was not carried out. */
   *proposeConfChange(change: ConfChangeV2): Task<EtcdError | undefined> {
-    const context = bytesOf(change.context ?? new Uint8Array());
+    const context = latin1Text(change.context ?? new Uint8Array());
     const applied = yield* this.follow(this.changes, context, () => this.raw.proposeConfChange(change, true).ok);
     return isError(applied) ? applied : applied.refused;
   }

@@ -1,6 +1,7 @@
 /** The other programs that people type beside etcdctl, as far as that needs them. Those that work on text are in text-tools.ts. */
+import { latin1Text } from '#common';
 import { Random } from '#raft';
-import { type Bytes, bytesOf, bytesOfText } from '../bytes.ts';
+import { type Bytes, bytesOfText } from '../bytes.ts';
 import { type Task, waitFor } from '../server/task.ts';
 import { bracket, test } from './condition.ts';
 import { curl } from './http/curl.ts';
@@ -183,7 +184,7 @@ function* dd({ args, stdout, stderr, world }: Process): Task<number> {
 function noise(bytes: number, seed: number): Bytes {
   const random = new Random(seed);
   const words = Uint32Array.from({ length: Math.ceil(bytes / 4) }, () => random.next());
-  return bytesOf(new Uint8Array(words.buffer)).slice(0, bytes);
+  return latin1Text(new Uint8Array(words.buffer)).slice(0, bytes);
 }
 
 /** `seq [-w] [-s SEPARATOR] [FIRST [INCREMENT]] LAST`. Only the line's budget limits its length. */

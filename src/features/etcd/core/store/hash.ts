@@ -1,7 +1,7 @@
 /** HashKV: by it members find out whether they hold the same. */
+import { latin1Bytes } from '#common';
 import { crc32c } from '#wal';
 import type { Revision } from '../api/requests.ts';
-import { dataOf } from '../bytes.ts';
 import { KEY_VALUE } from '../wire/key-value.ts';
 import { encode, make } from '../wire/schema.ts';
 import type { Change } from './change.ts';
@@ -17,7 +17,7 @@ export interface KvHash {
 export const REMEMBERED_HASHES = 10;
 
 /** The name of the part of the database that is hashed. */
-const BUCKET = dataOf('key');
+const BUCKET = latin1Bytes('key');
 const UNDERSCORE = 0x5f;
 const TOMBSTONE = 0x74;
 

@@ -1,4 +1,5 @@
 /** Prints what the store answered: as lines, as fields, as JSON or as bytes. */
+import { latin1Bytes, latin1Text } from '#common';
 import { quote } from '#raft';
 import type {
   AlarmResponse,
@@ -9,7 +10,7 @@ import type {
   ResponseHeader,
   TxnResponse,
 } from '../../api/responses.ts';
-import { type Bytes, bytesOf, bytesOfText, dataOf } from '../../bytes.ts';
+import { type Bytes, bytesOfText } from '../../bytes.ts';
 import type { WatchResponse } from '../../server/watches.ts';
 import { toJson } from '../../wire/json.ts';
 import {
@@ -40,7 +41,7 @@ export function print<T extends object>(cli: Cli, { schema, simple, fields }: Pr
   if (format === 'simple') simple(cli, answer);
   else if (format === 'fields' && fields !== undefined) fields(cli, answer);
   else if (format === 'json' && schema !== undefined) cli.line(bytesOfText(toJson(schema, answer)));
-  else if (format === 'protobuf' && schema !== undefined) cli.process.stdout.write(bytesOf(encode(schema, answer)));
+  else if (format === 'protobuf' && schema !== undefined) cli.process.stdout.write(latin1Text(encode(schema, answer)));
   else refuseFormat(format);
 }
 
@@ -71,7 +72,7 @@ export function field(cli: Cli, name: string, value: string | number | bigint | 
 }
 
 export function quoted(bytes: Bytes): Bytes {
-  return bytesOfText(quote(dataOf(bytes)));
+  return bytesOfText(quote(latin1Bytes(bytes)));
 }
 
 function keyValueFields(cli: Cli, prefix: string, kv: KeyValue): void {
@@ -180,7 +181,7 @@ export function printWatch(cli: Cli, response: WatchResponse, header: ResponseHe
   }
   if (cli.format === 'protobuf') {
     const message = { ...response, header: own, watchId: 0, created: false, cancelReason: '' };
-    cli.process.stdout.write(bytesOf(encode(WATCH_MESSAGE, message)));
+    cli.process.stdout.write(latin1Text(encode(WATCH_MESSAGE, message)));
     return;
   }
   if (cli.format === 'table') refuseFormat(cli.format);

@@ -1,7 +1,8 @@
 /** What every command of etcdctl has: its arguments, a client, and a way to end with an error. */
+import { latin1Bytes } from '#common';
 import { quote } from '#raft';
 import { type EtcdError, isError } from '../../api/errors.ts';
-import { type Bytes, bytesOfText, dataOf } from '../../bytes.ts';
+import { type Bytes, bytesOfText } from '../../bytes.ts';
 import { RemoteClient } from '../../client/remote-client.ts';
 import { type Task, waitFor } from '../../server/task.ts';
 import type { Process } from '../world.ts';
@@ -136,7 +137,7 @@ export function memberText(id: bigint): string {
 
 /** As Go writes a text in quotes. */
 export function goQuoted(text: string): string {
-  return quote(dataOf(bytesOfText(text)));
+  return quote(latin1Bytes(bytesOfText(text)));
 }
 
 /** What Go says of a program that is not there. */

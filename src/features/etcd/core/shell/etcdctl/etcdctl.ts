@@ -1,5 +1,6 @@
 /** etcdctl 3.6: its commands, and how a command line finds one. What is printed is equal to the real one's, letter for letter. */
-import { bytesOfText, dataOf } from '../../bytes.ts';
+import { latin1Bytes } from '#common';
+import { bytesOfText } from '../../bytes.ts';
 import { FileError } from '../../host/files.ts';
 import { CLUSTER_VERSION, VERSION } from '../../server/config.ts';
 import type { Task } from '../../server/task.ts';
@@ -234,7 +235,7 @@ function* saveSnapshot(cli: Cli): Task<void> {
   try {
     const files = cli.process.world.host?.files;
     if (files === undefined) throw new FileError('Read-only file system');
-    files.write(path, dataOf(file));
+    files.write(path, latin1Bytes(file));
   } catch (error) {
     throw error instanceof FileError ? new Failure(EXIT.interrupted, `could not open ${path} (${error.message})`) : error;
   }
