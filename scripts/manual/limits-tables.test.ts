@@ -62,6 +62,13 @@ test('the tables give every limit of a run, a text and a file', () => {
     ...Object.fromEntries(Object.entries(LIMITS).map(([name, value]) => [RUN_LIMIT_LABELS[name as keyof typeof LIMITS] ?? name, value])),
     'Scenes or bookmarks': BOOKMARKS_KEPT,
     Breakpoints: BREAKPOINTS_KEPT,
+    "Characters of a log's line that are read": constantIn('src/features/server-logs/core/read/split-lines.ts', 'MAX_LENGTH'),
+    'Undo steps in a tab': constantIn('src/session/history/revisions.ts', 'REVISIONS_KEPT'),
+    'Further branches in a tab, which Undo no longer reaches; the oldest go first, unless they have bookmarks': constantIn(
+      'src/session/history/revisions.ts',
+      'LOST_KEPT',
+    ),
+    "Characters of the branches' links that a reload keeps, together": constantIn('src/session/keep/kept-runs.ts', 'ENDS_ROOM'),
     Expression: EXPRESSION_LENGTH,
     'Scenario name or title': constantIn('src/scenario/file/cluster.ts', 'NAME'),
     'Scene name': BOOKMARK_LENGTH,
