@@ -99,7 +99,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await letAllFall(page, { 'work.json': BACKUP });
   await expect(teach(page).ownWork).toContainText('Who leads?');
   expect(await page.evaluate(() => window.hasAsked)).toBe(true);
-  expect(await download(page, 'Download all work')).toBe(BACKUP);
+  expect(JSON.parse(await download(page, 'Download all work'))).toEqual({ ...JSON.parse(BACKUP), version: 3 });
 
   await page.goto('./#assignment');
   await title(page).fill('Changed');

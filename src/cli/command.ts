@@ -3,12 +3,12 @@ import { parseArgs } from 'node:util';
 import { version } from '#package';
 import type { Terminal } from './terminal.ts';
 
-export type Option =
+type Option =
   | { readonly type: 'boolean'; readonly about: string }
   /** `value`: the placeholder in the help text, such as `N` or `FILE`. */
   | { readonly type: 'string'; readonly value: string; readonly default?: string; readonly about: string };
 
-export type Options = Readonly<Record<string, Option>>;
+type Options = Readonly<Record<string, Option>>;
 
 export interface CommandSpec<O extends Options = Options> {
   readonly name: string;
@@ -50,7 +50,7 @@ export class CommandError extends Error {}
 
 export const JSON_OPTION = { type: 'boolean', about: 'prints the result as one JSON object and nothing else' } as const;
 
-export const COMMON_OPTIONS = {
+const COMMON_OPTIONS = {
   help: { type: 'boolean', about: 'prints this text (also -h)' },
   version: { type: 'boolean', about: 'prints the version' },
 } as const satisfies Options;

@@ -21,7 +21,7 @@ const WORDS = ETCD_WORDS.en;
 /** Bytes of a value in the text output. */
 const SHOWN_BYTES = 200;
 
-export interface KeyOptions {
+interface KeyOptions {
   readonly prefix: string;
   /** Undefined: the newest. */
   readonly revision: number | undefined;

@@ -15,7 +15,7 @@ export interface Truth {
   readonly pattern?: string;
 }
 
-export interface Verdict {
+interface Verdict {
   readonly what: string;
   readonly ok: boolean;
 }

@@ -16,7 +16,7 @@ const LOCAL_PAGE = 'http://127.0.0.1:8090/';
 const MOST_LISTED = 20;
 
 /** One finding in the JSON output. */
-export interface FailureReport {
+interface FailureReport {
   readonly stage: number;
   readonly rule: string;
   readonly title: string;

@@ -19,14 +19,14 @@ import { SharedRuns } from './own-runs.ts';
 import { shareOfThread } from './threads.ts';
 
 /** How many seconds one call may take. */
-export const CALL_SECONDS = 5;
+const CALL_SECONDS = 5;
 
 /** Fewer runs take less time than starting the helpers. */
 const FEWEST_SHARED_RUNS = 30;
 
 export type ProgramSource = { readonly source: string } | { readonly exec: string };
 
-export type Outcome =
+type Outcome =
   | { readonly report: CheckReport }
   | { readonly problem: SourceProblem }
   /** The child process ended before its first answer. `errors`: the start of its standard error, such as a compiler's message. */

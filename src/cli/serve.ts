@@ -26,7 +26,7 @@ export const SERVE = {
   exitCodes: { 0: 'stopped with Ctrl-C or SIGTERM', 1: 'the server cannot start' },
 } as const satisfies CommandSpec;
 
-export interface ServeSettings {
+interface ServeSettings {
   readonly host: string;
   readonly port: number;
   readonly strictPort: boolean;

@@ -6,7 +6,7 @@ import { CommandError } from './command.ts';
 /** A file that is asked for, or the reason why it cannot be read. */
 export type WantedFile = InputFile | InputProblem;
 
-export interface FoundFiles {
+interface FoundFiles {
   readonly wanted: readonly WantedFile[];
   /** The other files in the folders and archives, each with a sentence that says why it is skipped. */
   readonly skipped: readonly { readonly path: string; readonly text: string }[];

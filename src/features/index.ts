@@ -2,7 +2,7 @@
 import type { Feature, ScreenFeature } from '#ui/feature.ts';
 import * as LIST from './list.ts';
 
-export type { Feature, Label, Screen } from '#ui/feature.ts';
+export type { Feature, Screen } from '#ui/feature.ts';
 export { fetchScreen } from './screens.ts';
 
 /** `never` if the list is empty. */

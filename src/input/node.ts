@@ -16,7 +16,7 @@ import { join } from 'node:path';
 import { INPUT_LIMITS, InputError, type InputLimits, unreadable } from './problem.ts';
 import { byPath, isSystemName, type Sliceable, type Source } from './source.ts';
 
-export interface PathOptions {
+interface PathOptions {
   /** The stream that the path `-` reads. The default is the standard input of the process. */
   readonly stdin?: AsyncIterable<Uint8Array>;
   readonly limits?: Partial<InputLimits>;

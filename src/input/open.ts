@@ -28,7 +28,7 @@ export interface InputOptions {
   readonly opensOffice?: boolean;
 }
 
-export interface SeparateArchive {
+interface SeparateArchive {
   readonly path: string;
   /** Expands the archive with limits of its own. Rejects as `openInput` does. */
   open(options?: Pick<InputOptions, 'isSeparate'>): Promise<ExpandedInput>;

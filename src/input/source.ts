@@ -13,7 +13,7 @@ export type Source =
   { readonly path: string; readonly blob: Sliceable; readonly isNamed?: boolean } | { readonly path: string; readonly cause: InputCause };
 
 /** The part of `File` that is used. */
-export interface PickedFile extends Sliceable {
+interface PickedFile extends Sliceable {
   readonly name: string;
   readonly webkitRelativePath?: string;
 }

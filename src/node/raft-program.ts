@@ -217,7 +217,7 @@ export interface CompletedCall extends CallBase {
   readonly setsElectionTimer?: boolean;
 }
 
-export interface FailedCall extends CallBase {
+interface FailedCall extends CallBase {
   readonly problem: ProgramProblem;
 }
 

@@ -58,7 +58,7 @@ export interface MemberView {
 }
 
 /** The header of a message between replicas of a region that has epochs. */
-export interface Envelope {
+interface Envelope {
   /** The sender's epoch; undefined if the sender is uninitialized. */
   readonly epoch: Epoch | undefined;
   /** The sender's replica ID. */

@@ -38,7 +38,7 @@ export const LAB: RouteTarget = { screen: 'lab', parameters: {} };
 
 const SCREEN_PARAMETER = 'screen';
 
-export interface ParsedFragment extends RouteTarget {
+interface ParsedFragment extends RouteTarget {
   /** The fragment without the route's parameters; undefined if the screen shows no run, or if this version does not have it. */
   readonly run: string | undefined;
 }

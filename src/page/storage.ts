@@ -5,7 +5,7 @@
 import { useSyncExternalStore } from 'react';
 
 /** `local` is shared by all tabs and outlives them. `tab` belongs to one tab and survives its reloads. */
-export type StorageArea = 'local' | 'tab';
+type StorageArea = 'local' | 'tab';
 
 /** Returns undefined where site data is blocked, and in an embed. */
 export function browserStorage(area: StorageArea): Storage | undefined {

@@ -48,7 +48,7 @@ export function* seedsOf(
   }
 }
 
-export interface CampaignRun {
+interface CampaignRun {
   readonly run: ChaosRun;
   readonly report: CampaignReport;
   /** The second run was another one. */
@@ -132,7 +132,7 @@ function isNumber(value: unknown): boolean {
 }
 
 /** What the campaign never met. */
-export function unmet({ probes }: CampaignReport): readonly string[] {
+function unmet({ probes }: CampaignReport): readonly string[] {
   return PROBES.filter((name) => (probes[name] ?? 0) === 0);
 }
 

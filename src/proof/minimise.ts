@@ -7,14 +7,14 @@ import type { Scenario } from '#scenario';
 import { type ClusterSetup, type Command, DEFAULT_SETUP, type Frame } from '#sim';
 import { DrivenRun, play, type Timed } from './driven-run.ts';
 
-export interface Attempt {
+interface Attempt {
   readonly cluster: ClusterSetup;
   readonly seed: number;
   readonly timed: readonly Timed[];
 }
 
 /** True at the frame in which the run has failed, and in the same way. */
-export type Fails = (frame: Frame) => boolean;
+type Fails = (frame: Frame) => boolean;
 
 export interface Minimised {
   readonly scenario: Scenario;

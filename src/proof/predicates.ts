@@ -18,7 +18,7 @@ export const PREDICATES = [
 export type PredicateName = (typeof PREDICATES)[number];
 
 /** What each wait may last, in election timeouts (the shortest that can be drawn). */
-export const PATIENCE = 10;
+const PATIENCE = 10;
 
 /** `timeout`: the shortest election timeout of the clusters searched, in microseconds of virtual time. */
 export function goalOf(name: PredicateName, timeout: VirtualTime): Goal {

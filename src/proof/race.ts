@@ -55,7 +55,7 @@ export function whatOf({ failure }: Found): string {
 }
 
 /** Of an even number of values, the upper of the two in the middle. */
-export function median(values: readonly number[]): number | undefined {
+function median(values: readonly number[]): number | undefined {
   return [...values].sort((a, b) => a - b)[values.length >>> 1];
 }
 

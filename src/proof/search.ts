@@ -28,7 +28,7 @@ export interface Goal {
 }
 
 /** Tried so far. */
-export interface Tried {
+interface Tried {
   readonly schedules: number;
   readonly events: number;
   /** What went wrong in runs that had not reached the goal, each once. */

@@ -7,12 +7,12 @@ import type { Scenario } from '#scenario';
 import { type FrameNumber, LocalRun, type RunOptions } from '#sim';
 
 /** Ascending; `totals[i]`: how often it has happened up to frame `frames[i]`, that one included. */
-export interface Times {
+interface Times {
   readonly frames: readonly FrameNumber[];
   readonly totals: readonly number[];
 }
 
-export interface RuleTally {
+interface RuleTally {
   readonly asked: Times;
   readonly refused: Times;
   /** The answer was not that of the sound rule. */

@@ -4,7 +4,7 @@ import type { Command } from '#sim';
 import { command as commandSchema } from './command-schema.ts';
 import { firstHiddenCharacter } from './plain-text.ts';
 
-export interface CommandProblem {
+interface CommandProblem {
   readonly code: 'command-character' | 'command-too-long' | 'command-invalid';
   /** In the order of the codes: a code point such as `U+0009`, the greatest length, or the field. */
   readonly detail: string;

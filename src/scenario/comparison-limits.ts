@@ -4,7 +4,7 @@ import type { Act } from './scenario.ts';
 
 const MAX_COMPARED_NODES = 9;
 
-export type ComparisonLimit = 'many-nodes' | 'etcd' | 'regions' | 'recorded' | 'program';
+type ComparisonLimit = 'many-nodes' | 'etcd' | 'regions' | 'recorded' | 'program';
 
 /** Returns undefined if the run can be compared. */
 export function comparisonLimit(cluster: ClusterSetup, acts: readonly Act[] = []): ComparisonLimit | undefined {

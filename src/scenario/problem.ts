@@ -1,5 +1,5 @@
 /** Why a link or a file cannot be opened, as data; the text catalogue has a sentence for each code. */
-export type ProblemCode =
+type ProblemCode =
   /** The fragment or file is longer than LIMITS say. */
   | 'too-long'
   /** It names neither a preset nor a known form. */
@@ -19,7 +19,7 @@ export type ProblemCode =
   /** It is the name of a run that another tab has kept, or that is gone. */
   | 'not-kept-here';
 
-export interface Problem {
+interface Problem {
   readonly code: ProblemCode;
   /** Which field or parameter, in our own words (never text of the link). */
   readonly detail: string;

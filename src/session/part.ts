@@ -14,7 +14,7 @@ const LONGEST_WAIT = 60_000;
 const PROBE_TIMEOUT = 5_000;
 
 /** `missing`: the last try has failed, and another will follow. */
-export type PartState = 'coming' | 'missing' | 'here';
+type PartState = 'coming' | 'missing' | 'here';
 
 /** The loads in progress. */
 const loads = new Set<Promise<unknown>>();

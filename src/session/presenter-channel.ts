@@ -2,7 +2,7 @@
 import { attemptNow } from './attempt.ts';
 
 /** What somebody in the hall can answer. */
-export interface SpeakerAnswer {
+interface SpeakerAnswer {
   readonly name: string;
   readonly text: string;
   readonly isRight: boolean;

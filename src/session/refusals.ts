@@ -1,7 +1,7 @@
 /** Lets code without a session report that the browser has refused something. The page's session shows it as a notice. */
 
 /** Each value is the code of a notice. */
-export type Refusal = 'no-downloads' | 'no-clipboard';
+type Refusal = 'no-downloads' | 'no-clipboard';
 
 const listeners = new Set<(refusal: Refusal) => void>();
 

@@ -11,7 +11,7 @@ export interface FeatureIds {}
 
 export type FeatureId = keyof FeatureIds;
 
-export interface InstalledFeatures {
+interface InstalledFeatures {
   readonly all: readonly ScreenFeature[];
   /** The features that have a panel. */
   readonly list: readonly Feature<FeatureId>[];

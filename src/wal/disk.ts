@@ -22,7 +22,7 @@ export interface CrashLoss {
 }
 
 /** A flush that has begun: everything unsynced at that moment. */
-export interface Flush {
+interface Flush {
   readonly id: number;
   readonly bytes: number;
 }

@@ -15,7 +15,7 @@ export interface GoldenDirectory {
 /** Hexadecimal SHA-256; handed in, because the pure floors have none. */
 export type Sha256 = (bytes: Uint8Array) => string;
 
-export interface GoldenConfState {
+interface GoldenConfState {
   readonly voters: readonly number[] | null;
   readonly learners: readonly number[] | null;
   readonly votersOutgoing: readonly number[] | null;
@@ -23,7 +23,7 @@ export interface GoldenConfState {
   readonly autoLeave: boolean;
 }
 
-export interface GoldenEntry {
+interface GoldenEntry {
   readonly term: number;
   readonly index: number;
   readonly type: 0 | 1 | 2;
@@ -32,13 +32,13 @@ export interface GoldenEntry {
   readonly dataHex: string | null;
 }
 
-export interface GoldenSnapshot {
+interface GoldenSnapshot {
   readonly index: number;
   readonly term: number;
   readonly confState: GoldenConfState | null;
 }
 
-export interface GoldenSnapFile extends GoldenSnapshot {
+interface GoldenSnapFile extends GoldenSnapshot {
   readonly dataHex: string | null;
 }
 

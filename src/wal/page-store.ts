@@ -19,7 +19,7 @@ export type StoreFailureReason =
   /** `close` or `destroy` was called. */
   | 'closed';
 
-export interface StoreFailure {
+interface StoreFailure {
   readonly reason: StoreFailureReason;
   /** The browser's own words. */
   readonly detail: string;

@@ -28,7 +28,7 @@ export type RecordContent =
   | { readonly type: 'batch'; readonly parts: readonly Part[] };
 
 /** A part of a frame: [from, to) of `bytes`. */
-export interface FieldPicture {
+interface FieldPicture {
   readonly name: 'length' | 'type' | 'crc' | 'data' | 'padding';
   readonly from: number;
   readonly to: number;

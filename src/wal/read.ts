@@ -19,16 +19,16 @@ import { listSegments, selectSegments, walPath } from './segments.ts';
 import { WAL, type WalOptions, type WalRules } from './wal.ts';
 
 /** `read` accepts a torn tail, `append` does not. */
-export type ReadMode = 'read' | 'append';
+type ReadMode = 'read' | 'append';
 
-export interface LogContents {
+interface LogContents {
   readonly metadata: Uint8Array | undefined;
   readonly hardState: HardState;
   readonly entries: readonly Entry[];
 }
 
 /** What was read before the failure, which etcd hands out with two of them (an entry gap, a missing snapshot). */
-export type ReadResult = LogContents & { readonly failure: WalFailure | undefined };
+type ReadResult = LogContents & { readonly failure: WalFailure | undefined };
 
 /** A byte of a segment. */
 export interface LogPlace {
@@ -47,13 +47,13 @@ export type OpenResult =
     })
   | { readonly ok: false; readonly failure: WalFailure };
 
-export interface ValidSnapshots {
+interface ValidSnapshots {
   readonly snapshots: readonly SnapshotRecord[];
   /** Of the last hard state. */
   readonly commit: Index;
 }
 
-export interface ReadOptions {
+interface ReadOptions {
   readonly rules: Rules;
   /** Strict rules: the commit index of the whole log. Snapshots up to there are known to be part of it. */
   readonly committed: Index;

@@ -22,7 +22,7 @@ const FILES_KEPT = 5;
 /** A region that has split off begins as if cut off behind this entry (TiKV's RAFT_INIT_LOG_TERM and _INDEX). */
 export const FIRST_STATE = { index: 5, term: 5 } as const;
 
-export interface SharedLogOptions extends CreateOptions {
+interface SharedLogOptions extends CreateOptions {
   /** The log's rules, and any region rules that replace the correct ones. */
   readonly rules?: WalRules & Partial<RegionRules>;
 }
@@ -44,7 +44,7 @@ interface Group extends GroupLog {
   readonly since: number;
 }
 
-export type SharedLogResult = { readonly ok: true; readonly log: SharedLog } | { readonly ok: false; readonly failure: WalFailure };
+type SharedLogResult = { readonly ok: true; readonly log: SharedLog } | { readonly ok: false; readonly failure: WalFailure };
 
 export class SharedLog {
   readonly metadata: Uint8Array | undefined;

@@ -28,7 +28,7 @@ export interface CreateOptions extends WalOptions {
   readonly metadata: Uint8Array | undefined;
 }
 
-export interface SaveResult {
+interface SaveResult {
   /** There are entries, or term or vote changed: nothing that depends on the save may happen before a flush completes. */
   readonly mustSync: boolean;
   /** The save ended a segment and began the next. */
@@ -36,7 +36,7 @@ export interface SaveResult {
 }
 
 /** Where writing goes on: the state of a log after it was made, or read to its end. */
-export interface WalTail {
+interface WalTail {
   /** The open segments, oldest first; the last is the one to append to. */
   readonly segments: readonly Segment[];
   /** Offset after the last record. */
@@ -49,7 +49,7 @@ export interface WalTail {
   readonly durable: DurableSummary;
 }
 
-export type WalResult = { readonly ok: true; readonly wal: WAL } | { readonly ok: false; readonly failure: WalFailure };
+type WalResult = { readonly ok: true; readonly wal: WAL } | { readonly ok: false; readonly failure: WalFailure };
 
 /** etcd's SegmentSizeBytes. */
 export const DEFAULT_SEGMENT_BYTES = 64_000_000;

@@ -3,7 +3,7 @@ import { edited } from './core/edit-source.ts';
 import REFERENCE from './programs/reference.txt?raw';
 
 export const EXERCISE_IDS = ['two-votes', 'lost-entries', 'early-commit'] as const;
-export type ExerciseId = (typeof EXERCISE_IDS)[number];
+type ExerciseId = (typeof EXERCISE_IDS)[number];
 
 const MISTAKES: Readonly<Record<ExerciseId, readonly [correct: string, wrong: string]>> = {
   'two-votes': ['args.candidateId;\n      this.env.persist();', 'args.candidateId;'],

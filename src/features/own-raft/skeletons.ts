@@ -3,7 +3,7 @@ import go from './programs/skeleton-go.txt?raw';
 import python from './programs/skeleton-py.txt?raw';
 import typescript from './programs/skeleton-ts.txt?raw';
 
-export interface Skeleton {
+interface Skeleton {
   readonly language: string;
   readonly extension: string;
   readonly text: string;

@@ -4,7 +4,7 @@ import type { InputProblem } from '../problem.ts';
 import { INPUT_EN } from './en.ts';
 import { INPUT_ZH } from './zh.ts';
 
-export interface InputWords {
+interface InputWords {
   /** A sentence that names the file and the cause. */
   problem(problem: InputProblem): string;
 }

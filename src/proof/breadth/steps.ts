@@ -10,7 +10,7 @@ import { addTo, type Prints, renamingsOf, takeFrom } from './prints.ts';
 import { standingCluster } from './replay.ts';
 import { type BreadthState, exchanged, losses } from './state.ts';
 
-export interface Step {
+interface Step {
   readonly choice: Question;
   /** Undefined: a property is broken there, as far as machines apart and a ledger can say. */
   readonly to: Omit<BreadthState, 'number'> | undefined;

@@ -74,7 +74,7 @@ export function describeEntry(entry: Entry): string {
 }
 
 /** One entry a line, each line ended. */
-export function describeEntries(entries: readonly Entry[]): string {
+function describeEntries(entries: readonly Entry[]): string {
   return entries.map((entry) => `${describeEntry(entry)}\n`).join('');
 }
 
@@ -89,11 +89,11 @@ export function describeConfChange(change: ConfChangeV2): string {
   return `transition:${change.transition}${changes}${context}`;
 }
 
-export function describeHardState(state: HardState): string {
+function describeHardState(state: HardState): string {
   return `Term:${state.term}${state.vote === NONE ? '' : ` Vote:${state.vote}`} Commit:${state.commit}`;
 }
 
-export function describeSoftState(state: SoftState): string {
+function describeSoftState(state: SoftState): string {
   return `Lead:${state.lead} State:${state.raftState}`;
 }
 
@@ -114,7 +114,7 @@ function describeReadState(read: ReadState): string {
   return `{${read.index} [${read.requestCtx.join(' ')}]}`;
 }
 
-export function describeSnapshot(snapshot: Snapshot): string {
+function describeSnapshot(snapshot: Snapshot): string {
   const { index, term, confState } = snapshot.metadata;
   return `Index:${index} Term:${term} ConfState:${describeConfState(confState)}`;
 }

@@ -9,7 +9,7 @@ import { Progress } from './progress.ts';
 import type { Ballot, VoteResult } from './quorum.ts';
 import { jointIndex, jointVote } from './quorum.ts';
 
-export interface Tally {
+interface Tally {
   readonly granted: number;
   readonly rejected: number;
   readonly result: VoteResult;

@@ -11,7 +11,7 @@ export interface Guess {
   readonly notes?: readonly Note[];
 }
 
-export interface Reading {
+interface Reading {
   readonly lines: readonly string[];
   readonly meaning: Meaning;
 }

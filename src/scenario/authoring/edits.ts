@@ -14,7 +14,7 @@ export interface Position {
 }
 
 /** An outline, and the index among its scenes of the one that an edit has added or changed. */
-export interface Edited {
+interface Edited {
   readonly outline: Outline;
   readonly scene: number;
 }

@@ -30,7 +30,7 @@ export interface Operand {
   readonly value: Part['value'];
 }
 
-export type Condition =
+type Condition =
   /** `doubt`: it can be asked, and a word in it does not exist. Links that were made with it open all the same. */
   | {
       readonly ok: true;

@@ -3,7 +3,7 @@ import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
 import { TEXTS } from './texts.ts';
 
 export const COURSE_KINDS = ['lessons', 'challenges', 'misconceptions'] as const;
-export type CourseKind = (typeof COURSE_KINDS)[number];
+type CourseKind = (typeof COURSE_KINDS)[number];
 
 /** Identifies an item to open: a file of the course, an exercise or a round of decisions by its number, the harm of a mistake, or a user's own lesson. */
 export interface CourseId {
@@ -13,7 +13,7 @@ export interface CourseId {
   readonly source?: string;
 }
 
-export interface CourseText {
+interface CourseText {
   /** Its file is named like it. Part of links: it never changes. */
   readonly id: string;
   readonly kind: CourseKind;

@@ -8,7 +8,7 @@ import { LineReader, type NodeRef } from './line.ts';
 import { FileTrouble } from './problem.ts';
 
 /** A numeric expression. */
-export interface Quantity {
+interface Quantity {
   readonly value: (frame: Frame, who: WhoIs) => number;
   /** The value is a sum or a difference of times, so its unit is the millisecond. */
   readonly isTime: boolean;

@@ -17,23 +17,23 @@ const VERSION = 1;
 const PIECE = 250;
 
 /** What a trace says of a frame. `hash`: 14 hexadecimal digits; of this frame and all before it. */
-export interface TraceFrame {
+interface TraceFrame {
   readonly time: number;
   readonly event: string;
   readonly node: number;
   readonly hash: string;
 }
 
-export interface Trace {
+interface Trace {
   readonly scenario: Scenario;
   /** Frame n stands at place n. */
   readonly frames: readonly TraceFrame[];
 }
 
-export type TraceField = keyof TraceFrame | 'missing';
+type TraceField = keyof TraceFrame | 'missing';
 
 /** The first frame that is not as the run makes it. */
-export interface TraceDifference {
+interface TraceDifference {
   readonly frame: FrameNumber;
   readonly field: TraceField;
   readonly found: string;

@@ -8,7 +8,7 @@ import { isGivenText, rowOf } from './rows.ts';
 /** Why a frame has no such state: it is not a plain cluster, its members have changed, a log is compacted, or it exceeds `GIVEN_LIMITS`. */
 export type NoLogsReason = 'not-plain' | 'members' | 'compacted' | 'too-large';
 
-export type FrameLogs = { readonly ok: true; readonly logs: GivenLogs } | { readonly ok: false; readonly reason: NoLogsReason };
+type FrameLogs = { readonly ok: true; readonly logs: GivenLogs } | { readonly ok: false; readonly reason: NoLogsReason };
 
 /** `given`: the logs that the run started from, whose labels are kept. They also supply the entries that a snapshot of theirs covers. */
 export function logsOfFrame(frame: Frame, given?: GivenLogs): FrameLogs {

@@ -7,9 +7,9 @@ import { electableOf } from './elections.ts';
 import { logsOfFrame, type NoLogsReason } from './of-frame.ts';
 
 /** `in-flight`: a message could change the answer. `stale-role`: so could a leader or a candidate whose log could not win again. */
-export type NoVerdictReason = NoLogsReason | 'in-flight' | 'unsaved' | 'faulty-disk' | 'stale-role';
+type NoVerdictReason = NoLogsReason | 'in-flight' | 'unsaved' | 'faulty-disk' | 'stale-role';
 
-export type RunLogs = { readonly ok: true; readonly logs: GivenLogs } | { readonly ok: false; readonly reason: NoVerdictReason };
+type RunLogs = { readonly ok: true; readonly logs: GivenLogs } | { readonly ok: false; readonly reason: NoVerdictReason };
 
 /** `given`: the logs that the run started from. */
 export function logsOfRun(frame: Frame, given?: GivenLogs): RunLogs {

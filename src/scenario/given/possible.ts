@@ -14,7 +14,7 @@ export type Possibility =
   | { readonly verdict: 'unknown'; readonly because: 'budget' | 'unconfirmed'; readonly budget: number };
 
 /** The logs could occur if these nodes, whose stated terms are lower, had reached `term`. */
-export interface HigherTerm {
+interface HigherTerm {
   readonly nodes: readonly NodeId[];
   readonly term: Term;
 }

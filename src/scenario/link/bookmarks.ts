@@ -25,7 +25,7 @@ function packBookmark({ frame, name, note = '', view, region, points = [] }: Boo
   return [frame, name, ...optional.slice(0, optional.findLastIndex((field) => field !== '') + 1)];
 }
 
-export interface ReadBookmarks {
+interface ReadBookmarks {
   /** One a frame. */
   readonly bookmarks: readonly Bookmark[];
   /** How many were there, good and bad; what cannot be read at all counts as one. */

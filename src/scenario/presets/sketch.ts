@@ -1,7 +1,7 @@
 /** What the small picture of a preset shows: its cluster, and what happens to it first. Read from its file, without a run. */
 import { PRESETS, presetHead } from './library.ts';
 
-export interface Sketch {
+interface Sketch {
   /** Nodes that the cluster begins with. */
   readonly nodes: number;
   /** Nodes that join later. */

@@ -4,15 +4,14 @@ import type { ChangeId, FrameNumber, Pair, StoryTopic } from '#sim';
 
 /** In the order of the list. */
 export const RULE_GROUPS = ['elections', 'logs', 'disks', 'members', 'etcd'] as const;
-export type RuleGroup = (typeof RULE_GROUPS)[number];
+type RuleGroup = (typeof RULE_GROUPS)[number];
 
 /** The setting that turns a rule off or on in a cluster. `voters` stands for the parity of their number. */
 export type RuleSwitch = ChangeId | BreakId | 'preVote' | 'checkQuorum' | 'electionSpread' | 'voters' | 'maxInflightMsgs';
 
-export type Guarantee =
-  'overlap' | 'election-safety' | 'log-matching' | 'leader-completeness' | 'state-machine-safety' | 'liveness' | 'clients';
+type Guarantee = 'overlap' | 'election-safety' | 'log-matching' | 'leader-completeness' | 'state-machine-safety' | 'liveness' | 'clients';
 
-export interface RulePair {
+interface RulePair {
   /** The run that keeps the rule, as the sections of a scenario file. */
   readonly cluster: readonly string[];
   readonly logs?: readonly string[];

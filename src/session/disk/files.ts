@@ -33,7 +33,7 @@ export interface DiskProblem {
   readonly cause?: InputProblem;
 }
 
-export type DiskRead =
+type DiskRead =
   | {
       readonly ok: true;
       readonly files: readonly PortableFile[];

@@ -21,7 +21,7 @@ import { applyLinkContent, type LinkTarget, linkContentOf } from './link-state.t
 /** The id of a run that returns from its stored address. That happens at most once after a reload, and `Opener` assigns only positive ids. */
 const RELOADED_RUN_ID = -1;
 
-export interface OwnRunContext {
+interface OwnRunContext {
   readonly session: LinkTarget;
   readonly screens: Screens;
   readonly links: Links;

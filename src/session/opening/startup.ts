@@ -17,7 +17,7 @@ import { type Notice, notify, type OriginalSlide, update } from '../state/store.
 import { applyLinkContent } from './link-state.ts';
 import type { Opener, OpenerContext } from './opener.ts';
 
-export interface StartupContext extends Omit<OpenerContext, 'change'> {
+interface StartupContext extends Omit<OpenerContext, 'change'> {
   readonly opener: Opener;
   /** Returns false while another tab owns the run. */
   readonly ownsRun: () => boolean;

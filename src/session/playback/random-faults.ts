@@ -24,7 +24,7 @@ export function allowsRandomFaults(scenario: Scenario): boolean {
 }
 
 /** Chooses a fault or a repair. At most two faults last at once, and half of them hit the leader. */
-export function randomFault(frame: Frame, seed: number): Command | undefined {
+function randomFault(frame: Frame, seed: number): Command | undefined {
   const random = stream(seed, STREAM.faults, frame.number, 0);
   const pick = <Item>(items: readonly Item[]): Item | undefined => items[random.below(Math.max(1, items.length))];
   const isCut = frame.links.some(({ cut }) => cut);

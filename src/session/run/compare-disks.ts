@@ -12,7 +12,7 @@ import { SimulatedRun } from './simulated-run.ts';
 const EVENTS_AHEAD = 500;
 
 /** Machines, ascending. */
-export interface DiskDifferences {
+interface DiskDifferences {
   /** The browser has nothing of them any more. */
   readonly gone: readonly NodeId[];
   /** What is there is something else. */

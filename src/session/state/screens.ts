@@ -25,7 +25,7 @@ export interface Screens {
   readonly storedAddress: { get(): string | null; set(address: string | null): void };
 }
 
-export const LABORATORY: OpenScreen = { name: '', visit: 0, stage: 'laboratory' };
+const LABORATORY: OpenScreen = { name: '', visit: 0, stage: 'laboratory' };
 
 /** For a session that only ever shows the user's run, such as that of an embed. */
 export const ONLY_LABORATORY: Screens = {

@@ -7,7 +7,7 @@ export type PointedPart = (typeof POINTED_PARTS)[number];
 /** Panels that a lesson can show. */
 export const POINTED_PANELS = ['why', 'events', 'cluster', 'leader', 'disk', 'space-time', 'rules'] as const;
 
-export type PointedPanel = (typeof POINTED_PANELS)[number];
+type PointedPanel = (typeof POINTED_PANELS)[number];
 
 /** `Node` is how a node is named: by its id, or in a file by any reference. An entry without a node is meant in every log. */
 export type Point<Node = NodeId> =

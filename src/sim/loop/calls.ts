@@ -5,7 +5,7 @@ import type { FrameNumber, VirtualTime } from '../command.ts';
 import type { ClientCall } from '../frame.ts';
 
 /** Calls that a frame carries. */
-export const CALLS_SHOWN = 64;
+const CALLS_SHOWN = 64;
 
 /** A call without an answer. */
 interface Pending {

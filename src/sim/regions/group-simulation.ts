@@ -17,7 +17,7 @@ import { Removed } from './monitor-removed.ts';
 import { Sleepers } from './monitor-sleep.ts';
 
 /** How a client comes to ask. */
-export type Asked = FrameEvent & { readonly type: 'command' | 'retry' };
+type Asked = FrameEvent & { readonly type: 'command' | 'retry' };
 
 /** An event of one member. `heard`: what of it its core was given. */
 interface Told {

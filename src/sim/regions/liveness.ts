@@ -26,7 +26,7 @@ interface Support {
 }
 
 /** A node that takes part in a round; `epoch` is another one after each start. */
-export interface Living {
+interface Living {
   readonly id: NodeId;
   readonly epoch: number;
 }

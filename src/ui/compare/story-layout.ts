@@ -8,7 +8,7 @@ import { roomyRowsSize, type Size, tightRowsSize } from '#view/stage';
 import type { OpenComparison } from '../state/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 
-export interface StoryLayout extends StoryPicture {
+interface StoryLayout extends StoryPicture {
   /** The least size of one side in pixels, and the same on a slide, where large labels matter more than room around them. */
   readonly size: Size;
   readonly sizeOnSlide: Size;

@@ -5,7 +5,7 @@ import { isDialogOpen } from './focused-control.ts';
 /** From the top of the stack to its bottom. Within a layer, the entry that was mounted last is on top. */
 const LAYERS = ['menu', 'overlay', 'text-field', 'tool', 'inside', 'selection', 'panel', 'screen', 'focus'] as const;
 
-export type EscapeLayer = (typeof LAYERS)[number];
+type EscapeLayer = (typeof LAYERS)[number];
 
 interface Entry {
   readonly layer: EscapeLayer;

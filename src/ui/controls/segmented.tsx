@@ -3,7 +3,7 @@ import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
 import { isFocusedByClick } from './focused-control.ts';
 import styles from './segmented.module.css';
 
-export interface Segment<Value> extends Omit<ComponentProps<'button'>, 'value' | 'children' | 'content'> {
+interface Segment<Value> extends Omit<ComponentProps<'button'>, 'value' | 'children' | 'content'> {
   readonly value: Value;
   readonly content: ReactNode;
 }

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { oneOf, preference } from '#page/storage.ts';
 
 export const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
-export type Theme = (typeof THEMES)[number];
+type Theme = (typeof THEMES)[number];
 const KEY = 'flotilla/theme';
 
 const chosen = preference(KEY, oneOf(THEMES), 'system');

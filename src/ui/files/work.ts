@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useText } from '../session-context.tsx';
 
-export interface Said {
+interface Said {
   readonly text: string;
   readonly bad: boolean;
   /** The message is about a file of a later version. */

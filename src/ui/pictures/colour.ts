@@ -1,6 +1,6 @@
 /** Converts CSS colours to `#rrggbb` and an alpha value. Most SVG readers draw `rgba()` and `color()` as black. */
 
-export interface Colour {
+interface Colour {
   readonly hex: string;
   readonly alpha: number;
 }

@@ -1,7 +1,7 @@
 /** The functions by which an open challenge replaces two of the laboratory's actions, for their keys and their buttons alike. */
 import { sessionState } from './run-state.ts';
 
-export interface ChallengeControls {
+interface ChallengeControls {
   /** Undefined outside a challenge. */
   readonly history: { readonly canUndo: () => boolean; readonly undo: () => Promise<void> } | undefined;
   /** Defined only while a goal that must last for some time is being held. */

@@ -50,7 +50,7 @@ export function secondSessionOf(session: Session): Session | undefined {
   return comparisonState.get(session).open?.comparison.sessions[1];
 }
 
-export interface ComparedSide {
+interface ComparedSide {
   readonly open: OpenComparison;
   readonly side: Side;
 }

@@ -11,7 +11,7 @@ import { useStageScene } from './stage-scene.ts';
 import { describeStep } from './step.ts';
 
 /** A small step that a lesson explains. */
-export type InsideStep = NonNullable<LessonStep['inside']>;
+type InsideStep = NonNullable<LessonStep['inside']>;
 
 /** Moves one small step. Returns false if there is none in that direction. */
 type Walk = (by: 1 | -1) => boolean;

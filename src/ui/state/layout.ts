@@ -9,7 +9,7 @@ import { stageScene, useStageScene } from './stage-scene.ts';
 
 /** The values of the page parameter `layout`. `lab` turns on More detail, and `debug` also the space-time diagram under the ring. */
 export const LAYOUTS = ['learn', 'lab', 'debug'] as const;
-export type LayoutName = (typeof LAYOUTS)[number];
+type LayoutName = (typeof LAYOUTS)[number];
 
 const KEY = 'flotilla/layout';
 

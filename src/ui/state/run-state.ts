@@ -3,7 +3,7 @@ import { createStore, type StoreApi, useStore } from 'zustand';
 import type { Session } from '#session';
 import { useSession } from './context/use-session.ts';
 
-export interface SessionScoped<State> {
+interface SessionScoped<State> {
   get(session: Session): State;
   /** Merges the change into the state. */
   set(session: Session, change: Partial<State> | ((state: State) => Partial<State>)): void;

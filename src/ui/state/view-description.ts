@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react';
 import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
-export interface ViewDescription {
+interface ViewDescription {
   /** Everything that the view draws. In the Text view these lines replace the marks of the ring and the logs. */
   readonly lines: readonly string[];
   /** The text that the live region adds to the step's sentences. */

@@ -3,7 +3,7 @@ import { type Alignment, type FrameNumber, otherSide, type Pair, SIDES, type Sid
 import { isFinalOutcome } from '../step/outcome/outcome-at.ts';
 import type { NarratedRun } from '../step/run.ts';
 
-export interface SearchedRun {
+interface SearchedRun {
   /** It must have no scenes, because those suppress outcomes. */
   readonly run: NarratedRun;
   /** Returns the frame of the last command or scene. An outcome before it is not how the run ends. */

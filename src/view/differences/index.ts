@@ -1,3 +1,2 @@
 /** The steps at which etcd's Raft, which the core follows, differs from the algorithm in the paper. */
-export type { Difference } from './differences.ts';
 export { differenceAt, differenceText } from './differences.ts';

@@ -26,7 +26,7 @@ export interface NodeFault<State extends string = string> {
 }
 
 /** The ring shows these by the node's shape, and the node's own menu offers them. */
-export const PROCESS_FAULTS = {
+const PROCESS_FAULTS = {
   crash: {
     givenBy: ['crash'],
     test: ({ health, incarnation }) => (health === 'up' || incarnation === 0 ? undefined : health),
@@ -132,7 +132,7 @@ export type CommandsWithoutRow = NoneOf<
   Exclude<CommandWith<{ moment: 'fault' }>['type'], (typeof MACHINE_FAULTS)[MachineFault]['givenBy'][number]>
 >;
 
-export interface ActiveFault<State extends string> {
+interface ActiveFault<State extends string> {
   readonly state: State;
   readonly row: NodeFault;
 }

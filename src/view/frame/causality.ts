@@ -9,7 +9,7 @@ import type { NodeId } from '#raft';
 import type { Flight, Frame, FrameNumber, MessageId, Refused } from '#sim';
 import { sentBy, stillTrue } from '#sim';
 
-export type CauseKind =
+type CauseKind =
   /** The event before it on the same machine; frame 0, or the command that added the machine, before its first. */
   | 'machine'
   /** The sending of the message that arrives here, or that is acted on. */
@@ -23,7 +23,7 @@ export type CauseKind =
   /** The arrival of the snapshot (or, if it was lost, its sending) that the transport reports. */
   | 'transport';
 
-export interface Cause {
+interface Cause {
   readonly frame: FrameNumber;
   readonly kind: CauseKind;
   /** For `message` and `act`: which message. 0 otherwise. */

@@ -12,7 +12,7 @@ export { roleOf } from '#sim';
 /** Colours of terms come in a cycle of six; the next six are striped, so that term 7 does not look like term 1. */
 export const TERM_SLOTS = 6;
 
-export interface TermLook {
+interface TermLook {
   /** 0 = no term yet; 1..TERM_SLOTS. */
   readonly slot: number;
   readonly striped: boolean;
@@ -28,7 +28,7 @@ export function termColour(term: Term): string {
   return term === 0 ? 'ink-muted' : `term-${termLook(term).slot}`;
 }
 
-export type MessageKind = 'vote' | 'append' | 'heartbeat' | 'snapshot' | 'read' | 'transfer' | 'proposal';
+type MessageKind = 'vote' | 'append' | 'heartbeat' | 'snapshot' | 'read' | 'transfer' | 'proposal';
 
 const KINDS: Partial<Record<MessageType, MessageKind>> = {
   MsgVote: 'vote',

@@ -15,7 +15,7 @@ export interface CrashChoice {
 
 export type WriteFate = 'kept' | 'torn' | 'lost';
 
-export interface PendingWrite {
+interface PendingWrite {
   /** What it is, in words: "entry 5 of term 1: put x = 1". */
   readonly what: string;
   /** Of a write; 0 for what cannot be torn. */

@@ -5,7 +5,7 @@ import { namedType } from '../frame/looks.ts';
 export type MessageField = readonly [name: string, value: number | boolean | readonly Entry[]];
 
 /** `paper`: the paper's fields. `etcd`: those that etcd sets for this type. `raw`: all of etcd's. */
-export type FieldNames = 'paper' | 'etcd' | 'raw';
+type FieldNames = 'paper' | 'etcd' | 'raw';
 
 const ETCD_FIELDS = {
   Term: ({ term }) => term,

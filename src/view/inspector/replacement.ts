@@ -4,7 +4,7 @@ import type { ClusterSetup, Command, Frame, NodeView } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
 
 /** The next step in replacing a member whose disk is lost. `fresh`: the machine that takes its place. */
-export type Replacement =
+type Replacement =
   | { readonly type: 'wait-for-leader' }
   | { readonly type: 'add-machine' }
   | { readonly type: 'add-member'; readonly fresh: NodeId; readonly command: Command }

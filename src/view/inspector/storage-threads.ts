@@ -4,12 +4,12 @@ import type { NodeView, VirtualTime } from '#sim';
 import { lastIndexOf } from '#sim';
 
 /** Entries [from, to]; undefined: none. */
-export interface Waiting {
+interface Waiting {
   readonly from: Index;
   readonly to: Index;
 }
 
-export interface StorageThreads {
+interface StorageThreads {
   /** In the log, not yet on the disk. */
   readonly append: Waiting | undefined;
   /** Term or vote is not on the disk as it is in memory. */

@@ -1,3 +1,3 @@
 /** The small pictures of scenarios. */
-export type { Ring, RingMoment, RingNode, RingOf } from './ring.ts';
+export type { Ring, RingMoment, RingNode } from './ring.ts';
 export { ringOf } from './ring.ts';

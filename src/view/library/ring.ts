@@ -8,7 +8,7 @@ export interface RingMoment {
   readonly apart: number;
 }
 
-export interface RingOf {
+interface RingOf {
   readonly nodes: number;
   readonly joining: number;
   /** Nodes on the smaller side of a partition; 0 = none. */

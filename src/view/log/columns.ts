@@ -7,7 +7,7 @@ import type { Frame } from '#sim';
 import { lastIndexOf } from '#sim';
 
 /** Neighbouring indexes in neighbouring columns. `column` is the column of `from`; a hole lies before every span but the first. */
-export interface AxisSpan {
+interface AxisSpan {
   readonly from: Index;
   readonly to: Index;
   readonly column: number;

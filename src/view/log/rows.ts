@@ -30,7 +30,7 @@ export type LogCell =
   | { readonly type: 'missing'; readonly column: number; readonly index: Index };
 
 /** `none`: an ordinary command. */
-export type EntryGlyph = 'none' | 'empty' | 'config';
+type EntryGlyph = 'none' | 'empty' | 'config';
 
 export interface LogRow {
   /** Who is shown: the node, or the first of those whose logs look alike. */

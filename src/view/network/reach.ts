@@ -12,7 +12,7 @@ export interface Quorum {
   readonly reached: boolean;
 }
 
-export interface Count {
+interface Count {
   readonly voters: number;
   readonly of: number;
 }

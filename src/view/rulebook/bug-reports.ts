@@ -1,7 +1,7 @@
 /** Upstream reports of the real bugs that the broken rules reproduce. */
 import type { BreakId } from '#raft';
 
-export interface BugReport {
+interface BugReport {
   /** GitHub's short form: `owner/repository#issue` or `owner/repository@commit`. */
   readonly label: string;
   readonly url: string;

@@ -2,7 +2,7 @@
 import type { PropertyName } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 
-export type GoalName = keyof Catalogue['rulebook']['search']['goals'];
+type GoalName = keyof Catalogue['rulebook']['search']['goals'];
 
 /** What a run that was found ends in. */
 export interface Hit {

@@ -1,8 +1,8 @@
 /** Every rule with its sections, its place in the code and its broken forms; and what a search for a counterexample has found. */
 export { bugReports } from './bug-reports.ts';
-export type { GoalName, Hit } from './counterexample.ts';
+export type { Hit } from './counterexample.ts';
 export { asideText, eventRate, hitName, nextText } from './counterexample.ts';
-export type { Happenings, RulebookEntry, RuleGroup } from './rulebook.ts';
+export type { Happenings, RulebookEntry } from './rulebook.ts';
 export {
   brokenText,
   brokenTitles,

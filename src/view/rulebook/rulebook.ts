@@ -9,7 +9,7 @@ import type { Reference } from './references.ts';
 import { RULE_REFERENCES } from './references.ts';
 
 /** The groups of Compare's list, which has no rules about regions. */
-export type RuleGroup = keyof Catalogue['compare']['ruleGroups'] | 'regions';
+type RuleGroup = keyof Catalogue['compare']['ruleGroups'] | 'regions';
 
 export interface RulebookEntry {
   readonly rule: RuleName;

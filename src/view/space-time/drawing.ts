@@ -12,7 +12,7 @@ import { type KeyRow, keyOf } from './picture/key.ts';
 import { fitSpacing, type Layout, layOut, type Spacing } from './picture/layout.ts';
 import { pictureOf, shapesOf } from './picture/picture.ts';
 
-export interface DrawingOptions extends DiagramOptions {
+interface DrawingOptions extends DiagramOptions {
   /** Pixels. A diagram that is too long for this continues in further rows. */
   readonly width?: number | undefined;
   /** The height of a row in pixels. By default, nothing is cramped. */

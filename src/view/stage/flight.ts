@@ -4,7 +4,7 @@ import { type Flight, partAt, type VirtualTime } from '#sim';
 /** A message for a paused node waits this far along its way. */
 const DOOR_AT = 0.93;
 /** A message that is lost as it is sent gets as far as the wall, or half-way where there is none; one to a node that is down reaches it. */
-export const LOST_AT = 0.5;
+const LOST_AT = 0.5;
 const DOWN_AT = 0.85;
 
 export interface FlightPose {

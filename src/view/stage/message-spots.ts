@@ -193,7 +193,7 @@ class Placement {
 }
 
 /** Returns the arrow of a labelled message. */
-export function trailOf({ line, trailTo }: Traveller, spot: Spot): Segment | undefined {
+function trailOf({ line, trailTo }: Traveller, spot: Spot): Segment | undefined {
   return spot.look === 'sign' || spot.look === 'addressed' ? undefined : trailTo?.(spotPoint(line, spot));
 }
 

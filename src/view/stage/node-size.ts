@@ -5,7 +5,7 @@
  */
 export type Detail = 'full' | 'medium' | 'small' | 'head' | 'tiny' | 'dot';
 
-export interface NodeSize {
+interface NodeSize {
   /** Radius of the shape. */
   readonly radius: number;
   /** Radius of the disc that holds the shape of any role. */

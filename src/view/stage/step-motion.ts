@@ -2,7 +2,7 @@
 import type { Point } from './layout.ts';
 import type { Segment } from './space.ts';
 
-export interface StepMove {
+interface StepMove {
   readonly line: Segment;
   /** Where the message was drawn before the step, and where it is drawn after it. Undefined if it is not in flight then. */
   readonly before: Point | undefined;

@@ -7,7 +7,7 @@ import { lastOnDisk } from '../log/rows.ts';
 /** The most entries shown, and the pixels from one to the next. */
 export const STRIP = { entries: 6, pitch: 12 } as const;
 
-export interface StripCell {
+interface StripCell {
   readonly index: Index;
   readonly term: Term;
   readonly isOnDisk: boolean;

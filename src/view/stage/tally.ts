@@ -19,7 +19,7 @@ export interface TallyDot {
 }
 
 /** The outline around the first slots, which make a majority. */
-export interface TallyGoal {
+interface TallyGoal {
   readonly slots: number;
   /** `older-term`: the entry is from an earlier term than its leader's, so even a majority of copies commits nothing. */
   readonly state: 'open' | 'reached' | 'older-term';

@@ -11,7 +11,7 @@ import type { RegionCall } from './regions/calls.ts';
 import type { AppendCheck } from './replication/append-check.ts';
 
 /** The shapes, each with its anchor. */
-export type Shape =
+type Shape =
   | { readonly shape: 'halo'; readonly node: NodeId }
   /** An arrow for the message that the node has just received. */
   | { readonly shape: 'cause'; readonly node: NodeId; readonly flight: Flight }
@@ -47,7 +47,7 @@ export type RequestState = 'waiting' | 'delayed' | 'done' | 'stale' | 'lost' | '
 export type Tone = 'subject' | 'rival' | 'second-rival' | 'good' | 'bad' | 'read' | 'paused';
 
 /** The shapes in a node's log row. */
-export type LogShape =
+type LogShape =
   /** An outline around an entry. */
   | { readonly shape: 'cell'; readonly node: NodeId; readonly index: Index; readonly tone?: Tone }
   /** Entries that the node no longer has, struck out above their places. */

@@ -8,9 +8,9 @@ import type { Catalogue } from '../text/catalogue.ts';
 import { sentNow } from './context.ts';
 import { type EventSentences, eventSentences } from './step-text.ts';
 
-export type ChangedField = 'role' | 'term' | 'vote' | 'lead' | 'last' | 'commit' | 'applied';
+type ChangedField = 'role' | 'term' | 'vote' | 'lead' | 'last' | 'commit' | 'applied';
 
-export interface Change {
+interface Change {
   readonly field: ChangedField;
   readonly before: string;
   readonly after: string;

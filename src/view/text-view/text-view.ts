@@ -25,13 +25,13 @@ export interface TextLine {
 
 export type SectionName = keyof Catalogue['textView']['sections'];
 
-export interface TextSection {
+interface TextSection {
   readonly name: SectionName;
   readonly title: string;
   readonly lines: readonly TextLine[];
 }
 
-export interface TextScene {
+interface TextScene {
   readonly frame: Frame;
   readonly step: Pick<Step, 'sentences' | 'marks'>;
   /** The description of a view that has its own picture. It replaces the step's marks. */

@@ -20,7 +20,7 @@ export interface Goal {
 }
 
 /** `empty`: nothing typed. */
-export type GoalProblem = 'empty' | 'unreadable';
+type GoalProblem = 'empty' | 'unreadable';
 
 /** Where a goal leads. */
 export type GoalPlace =

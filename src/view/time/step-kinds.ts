@@ -24,7 +24,7 @@ export const STEP_KINDS = [
 export type StepKind = (typeof STEP_KINDS)[number];
 
 /** An entry of one node's log; the kinds about an entry follow it on that node. */
-export interface StepEntry {
+interface StepEntry {
   readonly node: NodeId;
   readonly term: Term;
   readonly index: number;

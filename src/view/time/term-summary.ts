@@ -4,7 +4,7 @@ import type { Frame, FrameNumber } from '#sim';
 import { entriesOf } from '#sim';
 import type { TapePiece } from '../timeline/timeline.ts';
 
-export interface TermSummary {
+interface TermSummary {
   readonly term: Term;
   /** Who is in the term now. */
   readonly nodes: readonly NodeId[];

@@ -196,7 +196,7 @@ function appends({ frameAt }: Walk, node: NodeId, index: number, term: number): 
 /** At most this many rows are shown at once. */
 export const CHAIN_ROWS = 5;
 
-export type ChainRow =
+type ChainRow =
   | { readonly type: 'link'; readonly link: ChainLink; readonly root: boolean }
   /** Links that are left out in the middle. */
   | { readonly type: 'fold'; readonly links: readonly ChainLink[] };

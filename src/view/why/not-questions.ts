@@ -8,7 +8,7 @@ import type { Catalogue } from '../text/catalogue.ts';
 import type { Question } from './not-checks.ts';
 
 /** A selection, as far as it can be asked about. */
-export type Asked =
+type Asked =
   | { readonly type: 'node'; readonly node: number }
   | { readonly type: 'entry'; readonly node: number; readonly index: number; readonly term: number }
   | { readonly type: 'link'; readonly from: number; readonly to: number }

@@ -9,7 +9,7 @@ import { listSegments } from '../segments.ts';
 import { loadSnapshot, readSnapshotFile, snapshotFiles } from '../snapshot-file.ts';
 import { DEFAULT_SEGMENT_BYTES } from '../wal.ts';
 
-export interface DirectoryCheck {
+interface DirectoryCheck {
   readonly what: 'names' | 'snapshot files' | 'reading as etcd' | 'starting strictly';
   /** Undefined: all is well. */
   readonly problem: string | undefined;

@@ -30,7 +30,7 @@ import { listSegments } from '../segments.ts';
 import { loadSnapshot, saveSnapshotFile } from '../snapshot-file.ts';
 import { WAL } from '../wal.ts';
 
-export interface GoldenCheck {
+interface GoldenCheck {
   /** What was checked: `write`, `records`, or the call of a run. */
   readonly what: string;
   /** Undefined: as expected. */

@@ -98,7 +98,7 @@ export function xAt({ moments }: CallAxis, frame: FrameNumber, time: VirtualTime
   return to.time <= from.time ? from.x : from.x + ((to.x - from.x) * Math.min(passed, to.time - from.time)) / (to.time - from.time);
 }
 
-export interface RulerMark {
+interface RulerMark {
   readonly x: number;
   readonly time: VirtualTime;
   /** There is room to write the time. */

@@ -1,7 +1,6 @@
 /** The calls of all clients, drawn as in the papers on linearizability, and the verdict of the checker in words. */
 
 export { xAt } from './axis.ts';
-export type { ClientHistory } from './calls.ts';
 export { answerText, callSentence, callsByKey, extendClientHistory } from './calls.ts';
 export { callsDrawing } from './picture.ts';
 export type { HistoryBar, HistoryScene } from './scene.ts';

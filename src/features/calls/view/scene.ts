@@ -25,7 +25,7 @@ export interface HistoryBar {
   readonly blocked: boolean;
 }
 
-export interface ClientRow {
+interface ClientRow {
   readonly client: NodeId;
   readonly top: number;
   readonly height: number;

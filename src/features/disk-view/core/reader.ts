@@ -5,7 +5,7 @@ import { type Disk, type FileContent, firstUnreadable, readSnapshotFile } from '
 import { type DiskRecord, RecordList } from './records.ts';
 import { NO_SURVIVORS, recoverSurvivors, type Survivors, survivingLog, withRecord } from './survivors.ts';
 
-export interface SnapshotFile extends EntryId {
+interface SnapshotFile extends EntryId {
   readonly name: string;
   readonly state: 'synced' | 'unsynced' | 'damaged' | 'skipped';
 }

@@ -4,7 +4,7 @@ import type { Frame, FrameNumber, VirtualTime } from '#sim';
 import { nodeAt } from '../core/index.ts';
 import type { Told } from './history.ts';
 
-export interface Try {
+interface Try {
   readonly node: NodeId;
   /** From 1, in the order in which the client turned to them. */
   readonly number: number;
@@ -15,7 +15,7 @@ export interface Try {
 const AFTERWARDS: VirtualTime = 400_000;
 
 /** Where a command turns to. A member takes gRPC and plain HTTP at the same port; what members ask each other comes to another one. */
-export interface Address {
+interface Address {
   readonly node: NodeId;
   readonly port: number;
   readonly speaks: 'gRPC' | 'HTTP';

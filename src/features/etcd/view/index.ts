@@ -1,6 +1,6 @@
 /** What the panel shows, as data. */
 
-export { type Address, addressOf, clientWay, type Try, typedLast } from './client-way.ts';
+export { addressOf, clientWay, typedLast } from './client-way.ts';
 export type { Recovery, Write } from './cluster-history.ts';
 export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
@@ -9,12 +9,12 @@ export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } fro
 export { largestContent, lastActiveMember, shownMembers } from './panes.ts';
 export { pastedCommand, withoutPrompt } from './paste.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
-export type { NamedLog, RealMember } from './recording.ts';
-export { recordingOf, termsOf, toldOf, votedOf } from './recording.ts';
-export type { StoreCell, StoreColumn, StoreScene } from './scene.ts';
+export type { NamedLog } from './recording.ts';
+export { recordingOf, termsOf, votedOf } from './recording.ts';
+export type { StoreCell, StoreScene } from './scene.ts';
 export { bytesText, cellLabel, clipped, leftOf, readAt, storeScene } from './scene.ts';
 export { escapeControls, factsOf, printable, warningsOf } from './store-files.ts';
 export { extendExpiries, type WatchMark, watchMarks } from './store-marks.ts';
 export { foldTable, outputRuns } from './table.ts';
-export type { CommandBlock, TerminalPart, TerminalView } from './terminal.ts';
+export type { CommandBlock, TerminalPart } from './terminal.ts';
 export { commandBlocks, lacksEtcdctl, terminalAt } from './terminal.ts';

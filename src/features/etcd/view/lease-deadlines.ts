@@ -1,7 +1,7 @@
 /** The deadlines that grants and renewals have set. A new leader extends a lease beyond them. */
 import { type Frame, type FrameNumber, nodeIn, nodeOf, stillTrue, type VirtualTime } from '#sim';
 
-export interface LeaseDeadline {
+interface LeaseDeadline {
   readonly frame: FrameNumber;
   readonly cluster: number | undefined;
   readonly id: string;
@@ -10,7 +10,7 @@ export interface LeaseDeadline {
   readonly time: VirtualTime;
 }
 
-export interface LeaseDeadlines {
+interface LeaseDeadlines {
   readonly last: Frame;
   /** Ascending by frame. */
   readonly deadlines: readonly LeaseDeadline[];

@@ -11,7 +11,7 @@ export interface MemberLine extends LoggedLine {
   readonly time: number;
 }
 
-export interface MemberLogs {
+interface MemberLogs {
   /** The last frame that was looked at. */
   readonly last: Frame;
   readonly lines: readonly MemberLine[];

@@ -8,7 +8,7 @@ import { askedText, idText } from './real-log.ts';
 const PACE = 10_000_000;
 
 /** A member that the log speaks of. */
-export interface RealMember {
+interface RealMember {
   readonly id: bigint;
   /** What it said of itself last; else its id. */
   readonly name: string;
@@ -17,7 +17,7 @@ export interface RealMember {
 /** `stored`: the members in the log's database. A log that starts in the middle rarely names them. */
 export type NamedLog = RealLog & RealRun & { readonly stored?: readonly MemberContext[] };
 
-export function membersOf({ member, steps, stored = [] }: NamedLog): readonly RealMember[] {
+function membersOf({ member, steps, stored = [] }: NamedLog): readonly RealMember[] {
   const names = new Map(stored.map(({ id, name }) => [id, name || idText(id)]));
   for (const { asked } of steps) {
     if (asked.type === 'members' && !names.has(asked.member)) names.set(asked.member, idText(asked.member));
@@ -29,13 +29,13 @@ export function membersOf({ member, steps, stored = [] }: NamedLog): readonly Re
 }
 
 /** The member that proposed the entry; undefined: nobody did, or two members have ids with the same end. */
-export function proposerOf(members: readonly RealMember[], { proposer }: Pick<Step, 'proposer'>): RealMember | undefined {
+function proposerOf(members: readonly RealMember[], { proposer }: Pick<Step, 'proposer'>): RealMember | undefined {
   const [found, another] = members.filter(({ id }) => Number(BigInt.asUintN(16, id)) === proposer);
   return another === undefined ? found : undefined;
 }
 
 /** What the entry is, in a sentence. */
-export function toldOf(words: RealLogText, members: readonly RealMember[], step: Step): string {
+function toldOf(words: RealLogText, members: readonly RealMember[], step: Step): string {
   const by = proposerOf(members, step);
   const asked = `${words.entryAt(step.index, step.term)}: ${askedText(words, step)}`;
   return by === undefined ? asked : `${asked}. ${words.proposedBy(by.name)}`;

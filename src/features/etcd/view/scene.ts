@@ -7,7 +7,7 @@ import type { Write } from './cluster-history.ts';
 /** More are not drawn at once: older revisions and further keys are counted. */
 export const MOST = { columns: 60, rows: 40 } as const;
 
-export interface StoreColumn {
+interface StoreColumn {
   readonly revision: number;
   /** The entry that made it; undefined: none that is known, as for the first revision. */
   readonly entry: EntryId | undefined;
@@ -23,7 +23,7 @@ export interface StoreCell {
   readonly isGone: boolean;
 }
 
-export interface StoreRow {
+interface StoreRow {
   readonly key: string;
   /** One for each column. */
   readonly cells: readonly StoreCell[];

@@ -30,7 +30,7 @@ export function watchMarks(
   return [...new Map(marks.map((mark) => [JSON.stringify(mark), mark])).values()];
 }
 
-export interface Expiries {
+interface Expiries {
   readonly last: Frame;
   /** The keys that an expired lease deleted, each with its cluster and the revision of its deletion. */
   readonly keys: readonly { readonly cluster: number | undefined; readonly key: string; readonly revision: number }[];

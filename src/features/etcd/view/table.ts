@@ -5,7 +5,7 @@ const BORDER = /^\+(?:-+\+)+$/;
 /** Characters from which a table is worth folding. */
 const WIDE = 80;
 
-export interface OutputRun {
+interface OutputRun {
   readonly text: string;
   readonly isTable: boolean;
 }
@@ -26,7 +26,7 @@ export function outputRuns(text: string): readonly OutputRun[] {
   return runs;
 }
 
-export interface FoldedTable {
+interface FoldedTable {
   readonly text: string;
   /** The number of columns that were left out. */
   readonly hidden: number;

@@ -15,7 +15,7 @@ export interface TerminalPart {
   readonly source?: string;
 }
 
-export interface TerminalView {
+interface TerminalView {
   readonly parts: readonly TerminalPart[];
   /** The jobs that go on, as Ctrl-C knows them. */
   readonly running: readonly number[];

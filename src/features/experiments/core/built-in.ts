@@ -5,7 +5,7 @@ import { splitVoteProbability } from './formulas.ts';
 export type BuiltInId = keyof typeof EXPERIMENT_WORDS.en.experiments.builtIn;
 
 /** A figure from section 9.3 of the Raft paper or chapter 9 of the dissertation, in milliseconds. */
-export interface Published {
+interface Published {
   readonly variant: string;
   readonly statistic: 'median' | 'mean' | 'longest';
   readonly value: number;

@@ -5,7 +5,7 @@ import { EXPERIMENTS_EN } from '../text/en.ts';
 import { BUILT_IN, type BuiltIn, builtInNamed } from './built-in.ts';
 import { QUESTIONS, type Question, questionSource, withRunsLine } from './questions.ts';
 
-export type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, Outcome, RunId, Sample } from '#scenario';
+export type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, Sample } from '#scenario';
 
 export interface OpenExperiment {
   readonly source: string;

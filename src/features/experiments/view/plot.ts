@@ -11,7 +11,7 @@ export function plotOf(report: Report, style: PlotStyle): Plot {
   return values === undefined ? curvePlot(report, style) : barPlot(report, values, style);
 }
 
-export interface PlotPicture {
+interface PlotPicture {
   readonly svg: string;
   readonly width: number;
   readonly height: number;

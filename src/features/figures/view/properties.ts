@@ -18,7 +18,7 @@ const TESTED_BY = {
   'state-machine-safety': (before, after) => after.applied > before.applied,
 } as const satisfies Record<string, NodeChange>;
 
-export interface PropertyState {
+interface PropertyState {
   readonly property: keyof typeof TESTED_BY;
   /** `checked`: it holds, and this step could have violated it. */
   readonly state: 'holds' | 'checked' | 'violated';

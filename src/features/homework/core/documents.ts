@@ -25,7 +25,7 @@ export type ReadDocument =
   { readonly ok: true; readonly document: HomeworkDocument } | { readonly ok: false; readonly problem: DocumentProblem };
 
 /** The parameter of a link's fragment that carries a document. */
-export const LINK_PARAMETER = 'homework';
+const LINK_PARAMETER = 'homework';
 
 /** A line break that a mail program has put into a link, with the marks of quoted text after it. */
 const LINE_BREAK = /[ \t]?\r?\n[> ]*/;

@@ -46,11 +46,7 @@ export function scenarioOf({ logs }: LogQuestion, name: string): Scenario {
   return { version: 1, name, seed: 1, cluster: { ...DEFAULT_SETUP, voters: logs.length, algorithm: 'paper', given: logs }, acts: [] };
 }
 
-export async function markOf(
-  sheet: Worksheet,
-  task: Task,
-  { student, answers, solutions, questions = sheet.questions }: Result,
-): Promise<Mark> {
+async function markOf(sheet: Worksheet, task: Task, { student, answers, solutions, questions = sheet.questions }: Result): Promise<Mark> {
   if (task.type === 'challenge') return markSolution(task, solutions[task.key]);
   const answer = answers[task.key];
   if (answer === undefined || answer === '') return UNANSWERED;

@@ -12,7 +12,7 @@ export interface MergeRules {
   readonly preferred: readonly string[];
 }
 
-export interface Version {
+interface Version {
   readonly source: string;
   readonly student: string;
   readonly score: number;

@@ -3,7 +3,7 @@ import type { Index, NodeId, Term } from '#raft';
 import type { GivenLogs } from '#sim';
 
 /** One AppendEntries request. */
-export interface RepairStep {
+interface RepairStep {
   readonly prevLogIndex: Index;
   readonly prevLogTerm: Term;
   /** The term of the follower's entry at `prevLogIndex`; undefined if it has none. */

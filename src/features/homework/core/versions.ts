@@ -58,7 +58,7 @@ export interface ChangedQuestion {
   readonly text: string;
 }
 
-export interface CarriedResult {
+interface CarriedResult {
   readonly result: Result;
   readonly changed: readonly ChangedQuestion[];
 }

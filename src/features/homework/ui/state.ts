@@ -8,7 +8,7 @@ import type { HomeworkWords } from '../text/index.ts';
 import { draftId } from './route.ts';
 import { homework, type StoredHomework } from './stored-homework.ts';
 
-export interface HomeworkState {
+interface HomeworkState {
   /** An error or an outcome, as a function so that it follows the language. */
   readonly notice: ((words: HomeworkWords) => string) | undefined;
   readonly isError: boolean;

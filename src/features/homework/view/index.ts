@@ -1,6 +1,5 @@
 /** Homework as text: sentences and the table of grades. */
 export { gradesCsv } from './csv.ts';
-export type { AnswerOption } from './sentences.ts';
 export {
   answerLabel,
   answerText,

@@ -7,5 +7,5 @@ export { extendInsides, type Insides, machineOf, replacedLog, smallSteps, stepOf
 export { type Loop, loopDuring, type ReadyProgress, withSilentReadys } from './loop.ts';
 export { LoopLog, type LoopReading } from './loop-log.ts';
 export type { ReplacedLog } from './replaced-log.ts';
-export { type SmallStep, STEP_KINDS, type StepKind } from './step.ts';
+export type { SmallStep } from './step.ts';
 export { type Stop, stopName, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';

@@ -14,7 +14,7 @@ import { asksTheLeader, isBetweenServers, isOfServer, proposedAbove, tellsWatche
 import type { SmallStep, StepKind } from './step.ts';
 import { commitBefore, followsConfChange, heldFlights, lastBefore, leavesEarly } from './waited.ts';
 
-export interface Reading {
+interface Reading {
   readonly steps: readonly SmallStep[];
   readonly memory: Memory;
 }

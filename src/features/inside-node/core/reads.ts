@@ -50,7 +50,7 @@ function numbered(reads: Reads, isParked: boolean): Reads {
 }
 
 /** Before, a leader does not know what is committed, and neither reads nor tells others to. */
-export function hasCommittedInTerm({ log, commit, term }: NodeView): boolean {
+function hasCommittedInTerm({ log, commit, term }: NodeView): boolean {
   return (entryAt(log, commit)?.term ?? log.snapshot.term) === term;
 }
 

@@ -4,13 +4,12 @@ export { clipped, labelWidth, type PlacedChip, placeChips, titleBeside } from '.
 export { type Contents, contentsOf, type Substep } from './contents.ts';
 export { describeInside } from './description.ts';
 export { cellLabel } from './entry-label.ts';
-export type { Inner } from './inner.ts';
 export { pairsLabel } from './pairs-label.ts';
 export { connectionLine, middleOf, minHeight, type Places } from './places.ts';
 export { type NamedPart, PART_NAMES, programOf } from './program.ts';
 export { STATUS_TONES } from './ready-rows.ts';
 export { type Cell, type InsideScene, insideScene, type Travelling } from './scene.ts';
-export { type Said, stepSentence } from './sentence.ts';
+export { stepSentence } from './sentence.ts';
 export { LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS } from './source.ts';
 export { describeTally, tallyCount, tallyName } from './tally.ts';
 export { fixedArrows, rounded, rowWay, stationsOf } from './ways.ts';

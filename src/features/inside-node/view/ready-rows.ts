@@ -6,7 +6,7 @@ import type { Loop, ReadyProgress, TracedReady } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { entryLabel } from './entry-label.ts';
 
-export type RowStatus = keyof InsideText['inside']['ready']['status'];
+type RowStatus = keyof InsideText['inside']['ready']['status'];
 
 export interface Chip {
   readonly label: string;

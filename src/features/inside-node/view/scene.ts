@@ -68,7 +68,7 @@ export interface InsideScene {
 /** Places for other nodes. */
 const PEERS = 6;
 
-export interface Looked {
+interface Looked {
   readonly frame: Frame;
   readonly previous: Frame;
   readonly node: NodeId;

@@ -6,7 +6,7 @@ import type { Program } from '#node';
 import { remoteProgram } from './adapter/program-node.ts';
 
 /** The program, behind an asynchronous channel. */
-export interface Channel {
+interface Channel {
   /** Sends lines in order, and resolves to the answer to the last. It is not called again before that. */
   ask(lines: readonly string[]): Promise<string>;
   /** Changes whenever the program's instances are lost. */

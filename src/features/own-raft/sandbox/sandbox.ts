@@ -25,7 +25,7 @@ export interface SourceProblem {
   readonly line: number | undefined;
 }
 
-export type OpenedSandbox = { readonly answer: Connection; readonly problem?: undefined } | { readonly problem: SourceProblem };
+type OpenedSandbox = { readonly answer: Connection; readonly problem?: undefined } | { readonly problem: SourceProblem };
 
 /**
  * Runs inside the sandbox, and returns the function that answers a line. The program's module is evaluated again at each start, and the

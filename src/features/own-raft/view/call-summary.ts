@@ -8,7 +8,7 @@ type Call = NonNullable<Frame['handled']>[number];
 type State = Call['before'];
 type Effect = Extract<Call, { readonly effects: unknown }>['effects'][number];
 
-export interface StateRow {
+interface StateRow {
   readonly field: string;
   readonly before: string;
   /** Undefined if the call failed. */

@@ -15,7 +15,7 @@ export interface Difference {
   readonly changed: CallSummary;
 }
 
-export interface Scene {
+interface Scene {
   readonly frame: number;
   readonly name: string;
   readonly note: string;

@@ -28,7 +28,7 @@ export const SNAPSHOT_RULE_GROUPS = {
 export type RuleId = (typeof SNAPSHOT_RULE_GROUPS)[keyof typeof SNAPSHOT_RULE_GROUPS][number];
 
 /** A rule that ran, with the values that it compared or set, in the notation of the paper. */
-export type RuleRun = readonly [rule: RuleId, values: string];
+type RuleRun = readonly [rule: RuleId, values: string];
 
 const sign = (a: number, b: number): string => (a < b ? '<' : a > b ? '>' : '=');
 const compare = (left: string, a: number, right: string, b: number): string => `${left} ${a} ${sign(a, b)} ${right} ${b}`;
@@ -150,7 +150,7 @@ function* replyRules({ from, args, reply }: Input<'appendEntriesReply'>, { befor
   yield ['commit', `matchIndex ≥ ${index}: ${copies}/${nodes}, ${terms} ⇒ commitIndex ${after.commitIndex}`];
 }
 
-export interface RuleLines {
+interface RuleLines {
   /** The number of the first line, from 1. */
   readonly first: number;
   readonly text: string;

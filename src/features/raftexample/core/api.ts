@@ -3,7 +3,7 @@ import { type Command, type Frame, type HttpExchange, LIMITS, nodeOf } from '#si
 import { type CurlProblem, type HttpRequest, parseCurl } from './curl.ts';
 
 /** Commands, whose frame then holds the response; or the response to a request that changes nothing. */
-export type Handling =
+type Handling =
   { readonly commands: readonly [Command, ...Command[]] } | { readonly response: string; readonly needsId?: true } | CurlProblem;
 
 export function handleLine(line: string, { nodes }: Pick<Frame, 'nodes'>): Handling {

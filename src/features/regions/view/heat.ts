@@ -44,7 +44,7 @@ export function extendWrites(known: Writes | undefined, frameAt: (number: FrameN
   return { last: end, writes, borders };
 }
 
-export interface HeatCell {
+interface HeatCell {
   readonly column: number;
   readonly region: number;
   /** Of the rows that the region had then, the first and the one after the last. */

@@ -1,9 +1,9 @@
 /** What a frame of many groups says of each region, and of the disk and the connections that they share. */
 
 export { describeRegion, describeReplica, describeSyncs, overviewLines, packetLines, packetTitle, syncLines } from './description.ts';
-export type { Disk, Sync } from './disk.ts';
+export type { Sync } from './disk.ts';
 export { diskOf, interruptedRegions } from './disk.ts';
-export type { Heat, HeatCell, Writes } from './heat.ts';
+export type { Heat, Writes } from './heat.ts';
 export { extendWrites, heatOf, newRegions } from './heat.ts';
 export { MOVE_STEPS, nextOfMove } from './move.ts';
 export type { NodeColumn, Overview, RegionSummary, Replica, ReplicaState } from './overview.ts';
@@ -15,7 +15,7 @@ export { wouldStop } from './placement.ts';
 export { refusalsBefore } from './refusals.ts';
 export type { Member, Region } from './region.ts';
 export { regionsOf } from './region.ts';
-export type { Bundle, Sent } from './sent.ts';
+export type { Bundle } from './sent.ts';
 export { sentBy, sentByAll } from './sent.ts';
 export { canSplitAt, MAX_KEY_LENGTH, suggestedSplitKey } from './split-key.ts';
 export { type Detail, stepDetail } from './step-detail.ts';

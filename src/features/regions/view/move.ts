@@ -4,9 +4,9 @@ import { type Command, type Frame, leaderOf, nodeOf } from '#sim';
 
 /** In their order. */
 export const MOVE_STEPS = ['learner', 'snapshot', 'transfer', 'votes', 'joint', 'remove'] as const;
-export type MoveStep = (typeof MOVE_STEPS)[number];
+type MoveStep = (typeof MOVE_STEPS)[number];
 
-export interface Next {
+interface Next {
   readonly step: MoveStep;
   /** Undefined: it happens by itself, or there is no leader to ask. */
   readonly command: Command | undefined;

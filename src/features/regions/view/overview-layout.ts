@@ -30,7 +30,7 @@ export interface GridLayout {
   readonly isNarrow: boolean;
 }
 
-export type GridParts = Partial<Record<'hasZones' | 'hasSyncs' | 'hasHeat', boolean>>;
+type GridParts = Partial<Record<'hasZones' | 'hasSyncs' | 'hasHeat', boolean>>;
 
 const ROW = { least: 14, scrolling: 24, tall: 38, tallOnLarge: 56, most: 150 } as const;
 const LEAST_COLUMN = 52;

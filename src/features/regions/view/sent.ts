@@ -16,7 +16,7 @@ interface Count {
   readonly messages: number;
 }
 
-export interface Sent extends Count {
+interface Sent extends Count {
   /** By the node that they go to, then in the order sent. */
   readonly onWay: readonly Bundle[];
 }

@@ -3,7 +3,7 @@ import { fileLabel, pathWords } from './paths.ts';
 import { hostOf } from './read/values.ts';
 
 /** The names and sources of one member. */
-export interface Clues {
+interface Clues {
   /** Its name, address or id; no other member has the same. */
   readonly key: string;
   readonly name: string | undefined;

@@ -4,7 +4,7 @@ import type { Member } from './members.ts';
 import { type ObservedRun, written } from './run.ts';
 import { SECOND } from './time.ts';
 
-export interface Learner {
+interface Learner {
   readonly member: Member;
   readonly addition: Fact;
   /** The first later list of voters that has it. */

@@ -8,7 +8,7 @@ import { DAY, isoTime, type Micros, SECOND } from './time.ts';
 import { isEndFoundOnReturn } from './witnesses.ts';
 
 /** The earliest and the latest possible time, where no line gives the exact one. */
-export type Bounds = readonly [string | null, string | null];
+type Bounds = readonly [string | null, string | null];
 
 export function boundsOf(range: TimeRange | undefined): { readonly range?: Bounds } {
   return range === undefined ? {} : { range: [range.from ? isoTime(range.from) : null, range.to ? isoTime(range.to) : null] };

@@ -23,7 +23,7 @@ function startOf(year: number): Micros {
   return daysSince1970(year, 1, 1) * DAY;
 }
 
-export function yearOf(at: Micros): number {
+function yearOf(at: Micros): number {
   const guess = 1970 + Math.floor(at / (365.2425 * DAY));
   if (at < startOf(guess)) return guess - 1;
   return at >= startOf(guess + 1) ? guess + 1 : guess;

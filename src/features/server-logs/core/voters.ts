@@ -11,7 +11,7 @@ export interface Voters {
   readonly fact: Fact | undefined;
 }
 
-export type MembershipFact = FactOf<'voters' | 'added' | 'removed'>;
+type MembershipFact = FactOf<'voters' | 'added' | 'removed'>;
 
 const isMembership = (fact: Fact): fact is MembershipFact => fact.type === 'voters' || fact.type === 'added' || fact.type === 'removed';
 const isBoot = ({ type }: Fact): boolean => type === 'boot' || type === 'raft-start';

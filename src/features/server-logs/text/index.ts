@@ -1,5 +1,4 @@
-/** The words of server logs, beside those of the page. */
-import type { Catalogue } from '#view/text';
+/** The words of server logs. */
 import { SERVER_LOGS_EN } from './en.ts';
 import { SERVER_LOGS_ZH } from './zh.ts';
 
@@ -10,5 +9,3 @@ export const LOGS_WORDS = {
 
 /** What sentences about an incident are made of. */
 export type IncidentText = (typeof LOGS_WORDS)['en' | 'zh'];
-
-export type LogsText = Catalogue & IncidentText;

@@ -12,7 +12,7 @@ import {
 } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 
-export type Clock = (at: Micros) => string;
+type Clock = (at: Micros) => string;
 
 const SECOND = 1_000_000;
 const DAY = 86_400 * SECOND;
@@ -126,7 +126,7 @@ function durationText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'
   return latestStart !== undefined && latestStart < to ? text.serverLogs.time.atLeast(lengthText(text, to - latestStart)) : '';
 }
 
-export interface FindingText {
+interface FindingText {
   readonly says: string;
   readonly advice: string | undefined;
   /** The same advice, divided into its steps. */

@@ -4,7 +4,7 @@ import { type ClusterSetup, type Frame, hasMajority, leaderOf, type NodeView, no
 import type { Claim } from '../expect.ts';
 import type { RunState } from './actual.ts';
 
-export interface Deposal {
+interface Deposal {
   readonly leader: NodeId;
   /** The node that has won its pre-vote. */
   readonly candidate: NodeId;

@@ -80,7 +80,7 @@ export function mayMove(known: Known, node: NodeId, isAdded: boolean): boolean {
 }
 
 /** How much of something each node has, and how much operators under way are about to bring (or take, below 0). */
-export interface Amounts {
+interface Amounts {
   readonly has: ReadonlyMap<NodeId, number>;
   readonly coming: ReadonlyMap<NodeId, number>;
 }

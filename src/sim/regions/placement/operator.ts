@@ -5,7 +5,7 @@ import type { Scheduler } from './rules.ts';
 import type { Goal, Step, StepName } from './steps.ts';
 
 /** A difference between two nodes that is too large, or is not. `tolerated`: how large it may be. */
-export interface Difference {
+interface Difference {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly high: number;

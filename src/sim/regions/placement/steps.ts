@@ -9,7 +9,7 @@ export interface Goal {
   readonly lead?: NodeId;
 }
 
-export const PLACEMENT_STEPS = ['learner', 'snapshot', 'promote', 'transfer', 'votes', 'joint', 'remove'] as const;
+const PLACEMENT_STEPS = ['learner', 'snapshot', 'promote', 'transfer', 'votes', 'joint', 'remove'] as const;
 export type StepName = (typeof PLACEMENT_STEPS)[number];
 
 /** `node`: who is added, promoted, removed or leads next; 0 where a joint configuration is left, or nobody can lead. */

@@ -4,7 +4,7 @@ import type { ActionId } from '../shortcuts.ts';
 import { actOf, bind, unbindAll } from './bindings.ts';
 import { type Chord, isBindable, latinChordsOf } from './chord.ts';
 
-export type Changing =
+type Changing =
   | { readonly type: 'off' | 'choosing' }
   /** `refused`: pressed last, and not to be had. */
   | { readonly type: 'waiting'; readonly act: ActionId; readonly refused: Chord | undefined }

@@ -24,7 +24,7 @@ export interface CodeEditorHandle {
   readonly reveal: (line: number) => void;
 }
 
-export interface CodeEditorProps {
+interface CodeEditorProps {
   readonly value: string;
   /** Called for the user's edits, but not when `value` changes. */
   readonly onChange?: (value: string) => void;

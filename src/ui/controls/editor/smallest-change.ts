@@ -1,6 +1,6 @@
 /** Turns a new text into one edit, so that the cursor and the scroll position survive a change from outside the editor. */
 
-export interface TextChange {
+interface TextChange {
   readonly from: number;
   readonly to: number;
   readonly insert: string;

@@ -9,7 +9,7 @@ import { NotLoaded } from './not-loaded.tsx';
 const prefetchQueue = new PrefetchQueue();
 
 /** Where a part says that it could not be loaded: in its place; above the page, for what opens there; nowhere, for what only adorns. */
-export type SaidAt = 'place' | 'page' | 'nowhere';
+type SaidAt = 'place' | 'page' | 'nowhere';
 
 /** A component that comes later; nothing is drawn in its place until then. `saidAt` may be a hook. */
 export function lazy<Props extends object>(

@@ -2,7 +2,7 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
-export interface Presence {
+interface Presence {
   /** Counts the calling component as present while it is mounted. */
   readonly useRegister: () => void;
   readonly useIsPresent: () => boolean;

@@ -4,7 +4,7 @@ import { features } from '../../installed-features.ts';
 import { LAYOUTS } from '../../state/layout.ts';
 import { TAB_NAMES } from '../../tabs.ts';
 
-export interface UnknownParameter {
+interface UnknownParameter {
   readonly name: string;
   readonly value: string;
   readonly allowed: readonly string[];

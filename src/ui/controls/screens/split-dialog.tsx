@@ -10,7 +10,7 @@ import { HeadingLevel } from './section.tsx';
 import styles from './split-dialog.module.css';
 import { walkCards } from './walk-cards.ts';
 
-export interface OutlineGroup<Id extends string> {
+interface OutlineGroup<Id extends string> {
   readonly title: string;
   readonly items: readonly { readonly id: Id; readonly title: string }[];
 }

@@ -2,13 +2,13 @@
 import type { ReactNode } from 'react';
 import styles from './table.module.css';
 
-export interface TableColumn {
+interface TableColumn {
   readonly title: string;
   /** A `number` is aligned to the right. Only `text`, the default, wraps. */
   readonly kind?: 'text' | 'short' | 'number' | undefined;
 }
 
-export interface TableRow {
+interface TableRow {
   readonly key: string | number;
   readonly cells: readonly ReactNode[];
   /** `strong` emphasizes the first cell. */

@@ -51,7 +51,7 @@ export function firstAnswers(progress: Progress, activities: readonly Pick<Activ
   return { right: answers.filter((answer) => answer === 'right').length, total: answers.length };
 }
 
-export interface ChapterProgress {
+interface ChapterProgress {
   readonly status: ActivityStatus;
   readonly done: number;
   readonly total: number;

@@ -14,7 +14,7 @@ import type { Catalogue } from '#view/text';
 /** The parts of a challenge that the advice may read. */
 export type Task = Pick<ScenarioFile, 'course' | 'view'>;
 
-export interface Situation {
+interface Situation {
   readonly isTouchScreen: boolean;
   readonly isManual: boolean;
   /** The picture shows a message that the player can deliver or drop. */

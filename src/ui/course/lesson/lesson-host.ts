@@ -3,7 +3,7 @@ import type { Question, Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
 import type { DeckPlace } from '../slides/deck.ts';
 
-export interface FirstAnswer {
+interface FirstAnswer {
   /** The question's index in `questionsOf(run)`. */
   readonly index: number;
   readonly question: Question;

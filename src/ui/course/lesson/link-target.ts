@@ -6,7 +6,7 @@ import { features } from '../../installed-features.ts';
 /** The page's own screens that show a run. */
 const OWN_SCREENS = [LAB.screen, 'lesson'].map((name) => ({ name, showsRun: true }));
 
-export interface LinkTarget {
+interface LinkTarget {
   readonly screen: string;
   /** The screen's parameters, before and after the `#`. */
   readonly parameters: RouteParameters;

@@ -16,7 +16,7 @@ export const COURSE_EDITION = 2;
 
 const PRACTICE = 'practice';
 const ANSWERS = ['shown', 'guessed', 'right'] as const;
-export type Answer = (typeof ANSWERS)[number];
+type Answer = (typeof ANSWERS)[number];
 
 export type { Progress };
 

@@ -4,7 +4,7 @@ import type { Choice, Question } from '#scenario';
 import { actionText, decisionWords } from '#scenario';
 import type { Catalogue } from '#view/text';
 
-export interface Verdict {
+interface Verdict {
   /** A wrong choice and the reply to it. They stand apart from the answer, so that the reply cannot be read as a statement about that. */
   readonly mistake?: { readonly chosen: string; readonly reply: string };
   /** Confirms the choice, or names the right one. */

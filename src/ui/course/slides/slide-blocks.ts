@@ -1,6 +1,6 @@
 /** Splits a slide's text into paragraphs, code, lists and tables. Unlike a Markdown parser, it keeps typed numbers, signs and indentation. */
 
-export interface ListItem {
+interface ListItem {
   /** The bullet or the number, as typed. */
   readonly marker: string;
   readonly blocks: readonly Block[];

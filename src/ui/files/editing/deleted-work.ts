@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { workStore } from '#page/work/store.ts';
 
-export interface Deletion {
+interface Deletion {
   /** Identifies the work, such as `lesson x1`. */
   readonly name: string;
   readonly undo: () => void;

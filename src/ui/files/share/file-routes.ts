@@ -17,7 +17,7 @@ import type { Work } from '../work.ts';
 import { linkInText } from './link-file.ts';
 
 /** The files that the user opened, with folders and archives expanded. */
-export interface Opening extends Input {
+interface Opening extends Input {
   /** For reading the files again in a worker, or with another signal. */
   readonly sources: readonly Source[];
   readonly session: Session;
@@ -29,7 +29,7 @@ export interface Opening extends Input {
 }
 
 /** Returns false if the files are not for this route. An `InputError` that it throws is shown to the user. */
-export type FileRoute = (opening: Opening) => Promise<boolean>;
+type FileRoute = (opening: Opening) => Promise<boolean>;
 
 /** A route for a kind that is opened one file at a time. The other files are named as skipped. */
 function single(accepts: (file: InputFile) => boolean, open: (file: InputFile, opening: Opening) => Promise<unknown>): FileRoute {

@@ -43,7 +43,7 @@ export function NodeFaults({ node, frame, offers }: NodeFaultsProps & { readonly
   );
 }
 
-export function Beyond() {
+function Beyond() {
   const { menu } = useText().faults;
   return <span className={styles.beyond}>{menu.beyond}</span>;
 }

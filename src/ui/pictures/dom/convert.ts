@@ -36,7 +36,7 @@ interface Context extends TextContext {
   readonly layers: Layer[];
 }
 
-export interface Conversion {
+interface Conversion {
   readonly content: SVGElement;
   /** The size in CSS pixels, before any zoom or scale of the page. */
   readonly width: number;

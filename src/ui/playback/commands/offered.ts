@@ -24,7 +24,7 @@ const EXAMPLES = {
 /** A challenge spares at most one node, so two nodes stand for all. */
 const NODES = [1, 2];
 
-export type OfferedCommands = Readonly<Record<keyof typeof EXAMPLES | 'client' | 'faults', boolean>>;
+type OfferedCommands = Readonly<Record<keyof typeof EXAMPLES | 'client' | 'faults', boolean>>;
 
 export function useOfferedCommands(): OfferedCommands {
   const setup = useSetup();

@@ -3,7 +3,7 @@ import type { LogsEdit } from '#scenario';
 import type { GivenLogs } from '#sim';
 import type { Place } from './use-editor.ts';
 
-export interface KeyEffect {
+interface KeyEffect {
   readonly edit?: LogsEdit;
   readonly place?: Place;
   /** The next digit continues this term. */

@@ -12,7 +12,7 @@ export function cellId(gridId: string, node: number, index: number): string {
 }
 
 /** Scrolls the grid just far enough to show a column. */
-export function revealColumn(box: HTMLElement | null, column: number, geometry: LogGeometry): void {
+function revealColumn(box: HTMLElement | null, column: number, geometry: LogGeometry): void {
   if (box === null) return;
   const start = columnOffset(geometry, column);
   const end = columnLeft(geometry, column + 1) + geometry.stats;

@@ -52,7 +52,7 @@ export function useDiagramOptions(): DiagramOptions & { readonly axis: 'order' |
   }, [isTrueTime, hasHeartbeats, isDetailed, opened, hidden, isAsking, wanted, lastCommands]);
 }
 
-export interface ShownDiagram {
+interface ShownDiagram {
   readonly diagram: Diagram;
   readonly axis: 'order' | 'time';
   /** The current step is a scene or an outcome, at which a story is complete. */
@@ -88,7 +88,7 @@ export function useDiagram(): ShownDiagram {
   return { diagram, axis: options.axis, isComplete, isFinal: isComplete && !willGrow };
 }
 
-export interface Placement {
+interface Placement {
   readonly layout: Layout;
   readonly zoom: number;
 }

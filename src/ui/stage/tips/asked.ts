@@ -1,7 +1,7 @@
 /** What is asked about: under the pointer, touched, in focus, or chosen by keys. */
 import { useEffect, useState } from 'react';
 
-export interface Asked {
+interface Asked {
   readonly element: Element;
   /** Each question has its own. */
   readonly turn: number;

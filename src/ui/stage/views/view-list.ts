@@ -7,7 +7,7 @@ import { lazy } from '../../controls/loading/lazy.ts';
 import type { Feature, FeatureFigure } from '../../feature.ts';
 import { features } from '../../installed-features.ts';
 
-export interface MainView {
+interface MainView {
   readonly name: ViewName;
   readonly title: (text: Catalogue) => string;
   /** Absent for the cluster view, which is the ring beside the logs. */

@@ -13,7 +13,7 @@ import { EN, fetchChinese, LANGUAGES, languageFor } from '#view/text';
 export const CHINESE: Part<Catalogue> = new Part(fetchChinese);
 
 export const LANGUAGE_CHOICES = ['system', ...LANGUAGES] as const;
-export type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
+type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
 const KEY = 'flotilla/language';
 
 /** For `<html lang>`: fonts and voices go by it. */

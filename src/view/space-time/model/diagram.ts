@@ -115,7 +115,7 @@ export interface Divider extends AtStep {
 export type Groups = readonly (readonly NodeId[])[];
 
 /** A scene names the part of the diagram that ends with it. */
-export interface SceneEnd extends AtStep {
+interface SceneEnd extends AtStep {
   readonly type: 'scene';
   readonly name: string;
 }

@@ -5,7 +5,7 @@ import type { Catalogue } from '../../text/catalogue.ts';
 import { diagramOf } from './build.ts';
 import { atStep, type Band, type Diagram, type DiagramEvent, type DiagramOptions, hasContent } from './diagram.ts';
 
-export interface PairedRuns {
+interface PairedRuns {
   /** They must have no scenes. */
   readonly runs: Pair<NarratedRun>;
   readonly alignment: Alignment;

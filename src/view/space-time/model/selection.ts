@@ -5,7 +5,7 @@ import type { Detail, DiagramOptions } from './diagram.ts';
 import { isRoutine, type MessageRecord, type Traffic } from './traffic.ts';
 
 /** The key events, or with more detail the steps, that the screen draws. Each node of the cluster adds `perNode`. */
-export const SCREEN_LIMIT = { base: 300, perNode: 40 } as const;
+const SCREEN_LIMIT = { base: 300, perNode: 40 } as const;
 /** The steps that an opened band shows in full, and the steps of the last round. */
 const MAX_OPENED = 200;
 /** The messages that are drawn behind one snapshot. */

@@ -5,7 +5,7 @@ import type { Content } from './bands.ts';
 import type { Context } from './context.ts';
 import { type Arrow, type DiagramEvent, hasContent, type Item, type Lanes, laneOf, type Mark } from './diagram.ts';
 
-export const MAX_LANES = 9;
+const MAX_LANES = 9;
 /** The lanes beside the shared one. */
 const OWN_LANES = 5;
 /** The events that are drawn as one lie within this many flights of a message. */

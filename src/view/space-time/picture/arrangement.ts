@@ -5,13 +5,13 @@ import { type Grid, LOW_CELL } from './grid.ts';
 import { acrossOf, alongOf, MARK_GAP, markSize } from './sizes.ts';
 
 /** `along` and `across` lead from the event's point to the mark's centre. */
-export interface PlacedMark extends Size {
+interface PlacedMark extends Size {
   readonly mark: Mark;
   readonly along: number;
   readonly across: number;
 }
 
-export interface Arrangement {
+interface Arrangement {
   readonly marks: readonly PlacedMark[];
   /** The extent along the lane, from the event's point. */
   readonly start: number;

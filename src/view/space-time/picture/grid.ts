@@ -37,7 +37,7 @@ export interface Grid {
   readonly cellHeight: number;
 }
 
-export const FONT = 12;
+const FONT = 12;
 export const LINE = 13;
 /** The thickness of a lane. */
 export const BAND = 16;
@@ -95,7 +95,7 @@ function roomFor(pitch: number, { lanes, hasClient, heading }: Omit<GridOptions,
   return lanes * pitch + FOOTER + (hasClient ? rowOf(2) : 0) + rowOf({ scenes: 2, axis: 1, none: 0 }[heading]);
 }
 
-export function rowOf(lines: number): number {
+function rowOf(lines: number): number {
   return lines === 0 ? 0 : lines * LINE + 4;
 }
 

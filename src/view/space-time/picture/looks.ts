@@ -59,7 +59,7 @@ function cross({ x, y }: Point, radius: number): string {
   return `M${round(x - radius)} ${round(y - radius)}l${2 * radius} ${2 * radius}m0 ${-2 * radius}l${-2 * radius} ${2 * radius}`;
 }
 
-export interface ArrowLook {
+interface ArrowLook {
   readonly ink: Ink;
   readonly width: number;
   readonly isReply: boolean;

@@ -12,7 +12,7 @@ import type { Layout } from './layout.ts';
 import { Space } from './space.ts';
 
 /** The layers, from back to front. */
-export interface Picture {
+interface Picture {
   readonly ground: readonly Shape[];
   readonly arrows: readonly ArrowSprite[];
   readonly bands: readonly Sprite<Band>[];

@@ -13,7 +13,7 @@ export interface Claim extends Slot {
   readonly least: number;
 }
 
-export interface NoteClaim extends Claim {
+interface NoteClaim extends Claim {
   /** The direction in which the note gets its second line: -1 is up. */
   readonly growth: number;
 }

@@ -65,7 +65,7 @@ export interface Margins {
 }
 
 /** Where a ring leaves room for notes: above and below it, only above it, or only at its sides. */
-export type NoteRoom = 'around' | 'above' | 'beside';
+type NoteRoom = 'around' | 'above' | 'beside';
 
 export function labelMargins(detail: Detail, room: NoteRoom): Margins {
   const { line, badge, above, below, beside, clientWidth } = labelSizes(detail);

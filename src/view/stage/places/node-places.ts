@@ -9,7 +9,7 @@ import { APART, sharesHeight } from './free-span.ts';
 import { labelSizes } from './label-sizes.ts';
 import { type Slot, slotWidth, usualAreaIn } from './slot.ts';
 
-export interface NodePlaces {
+interface NodePlaces {
   /** The lines of the note, nearest to the node first. There are at most two, and none if the band has no room. */
   readonly note: readonly Slot[];
   /** The two lines of a request, with the client's figure above them unless a note stands there. */

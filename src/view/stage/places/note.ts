@@ -11,7 +11,7 @@ import { wrapText } from './wrap-text.ts';
  * `message` is the speech bubble of the amber arrow, and `trigger` any other cause. `fault` is a pause or a fault of the node, `news` is
  * what the step has changed, and `fact` is everything else.
  */
-export type NoteTone = 'message' | 'trigger' | 'fault' | 'news' | 'fact';
+type NoteTone = 'message' | 'trigger' | 'fault' | 'news' | 'fact';
 
 export type NoteItem =
   /** The wordings are ordered from long to short. */

@@ -37,7 +37,7 @@ export function isLegible(
   return places.every((from, i) => places.slice(0, i).every((to) => isClear(from, to)));
 }
 
-export interface Seats {
+interface Seats {
   readonly detail: Detail;
   /** By node. */
   readonly places: readonly Point[];

@@ -24,7 +24,7 @@ export interface RowPlan {
   readonly tallies: readonly { readonly nodes: readonly NodeId[]; readonly top: number }[];
 }
 
-export interface Demand {
+interface Demand {
   readonly nodes: readonly NodeId[];
   /** The pixels that the band needs in any case, and its part of the rest. */
   readonly fixed: number;

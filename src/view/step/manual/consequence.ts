@@ -3,7 +3,7 @@ import { type EventKind, type Frame, type FrameNumber, nodeOf } from '#sim';
 import { discardedWrites } from '../replication/discarded.ts';
 import type { NarratedRun } from '../run.ts';
 
-export interface Consequence {
+interface Consequence {
   /** The step of the command. */
   readonly command: FrameNumber;
   /** The key event that matters most. It is the last delivery if none matters. */

@@ -3,7 +3,7 @@ import type { EntryId, Message } from '#raft';
 import { entryAt, type Frame, type Happening, nodeOf } from '#sim';
 import type { NarratedRun } from '../run.ts';
 
-export interface Resend {
+interface Resend {
   /** The request that has brought the entry. */
   readonly request: Message;
   /** The same leader had sent the entry to this follower before, and that message was lost. */

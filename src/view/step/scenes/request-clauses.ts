@@ -16,7 +16,7 @@ const VERBS: Readonly<Partial<Record<RequestGroup['status'], Verb>>> = {
   refused: 'refused',
 };
 
-export interface RequestClause {
+interface RequestClause {
   readonly words: string;
   /** The most important of the groups that the clause covers. */
   readonly group: RequestGroup;

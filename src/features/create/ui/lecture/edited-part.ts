@@ -4,7 +4,7 @@ import { workStore } from '#page/work/store.ts';
 import { historyOf } from '#ui/kit/editing.ts';
 import { exceededLimit, LECTURE, LECTURE_PREFIX, type Lecture, type Part } from './lecture.ts';
 
-export interface EditedPart {
+interface EditedPart {
   /** The lecture's key in the work store. */
   readonly key: string;
   readonly lecture: Lecture;

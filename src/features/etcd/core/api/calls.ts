@@ -28,7 +28,7 @@ import type {
 } from './responses.ts';
 
 /** `ttl`: seconds left; 0: there is no such lease. */
-export interface LeaseKeepAliveResponse extends HeaderResponse {
+interface LeaseKeepAliveResponse extends HeaderResponse {
   readonly id: LeaseId;
   readonly ttl: number;
 }
@@ -41,7 +41,7 @@ export interface LeaseTimeToLiveResponse extends HeaderResponse {
   readonly keys: readonly Bytes[];
 }
 
-export interface LeaseLeasesResponse extends HeaderResponse {
+interface LeaseLeasesResponse extends HeaderResponse {
   readonly leases: readonly LeaseId[];
 }
 

@@ -13,7 +13,7 @@ export const ERROR_CODES = {
   DataLoss: 15,
 } as const;
 
-export type ErrorCode = keyof typeof ERROR_CODES;
+type ErrorCode = keyof typeof ERROR_CODES;
 
 export interface EtcdError {
   readonly code: ErrorCode;

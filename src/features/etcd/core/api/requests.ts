@@ -14,7 +14,7 @@ export const COMPARE_TARGETS = ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'] as
 export const ALARMS = ['NONE', 'NOSPACE', 'CORRUPT'] as const;
 export const ALARM_ACTIONS = ['GET', 'ACTIVATE', 'DEACTIVATE'] as const;
 
-export type SortOrder = (typeof SORT_ORDERS)[number];
+type SortOrder = (typeof SORT_ORDERS)[number];
 export type SortTarget = (typeof SORT_TARGETS)[number];
 export type CompareResult = (typeof COMPARE_RESULTS)[number];
 export type CompareTarget = (typeof COMPARE_TARGETS)[number];

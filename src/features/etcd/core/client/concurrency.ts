@@ -23,7 +23,7 @@ export interface Place {
   readonly known: KeyValue | undefined;
 }
 
-export function placeKey(name: Bytes, lease: LeaseId): Bytes {
+function placeKey(name: Bytes, lease: LeaseId): Bytes {
   return `${name}/${BigInt.asUintN(64, lease).toString(16)}`;
 }
 

@@ -11,7 +11,7 @@ import { messageSize } from '../wire/entry.ts';
 import type { Client, Watching } from './client.ts';
 
 /** Where the members are. */
-export interface Network {
+interface Network {
   readonly now: number;
   connect(address: string, port?: 'client' | 'peer'): Client | undefined;
   tried?(address: string, call: string, outcome: EndpointOutcome): void;
@@ -22,7 +22,7 @@ interface Connected {
   readonly member: Client;
 }
 
-export const DEADLINE_EXCEEDED: EtcdError = { code: 'DeadlineExceeded', text: 'context deadline exceeded' };
+const DEADLINE_EXCEEDED: EtcdError = { code: 'DeadlineExceeded', text: 'context deadline exceeded' };
 
 /** Before a call is tried again, in milliseconds. */
 const PAUSE = 25;

@@ -45,7 +45,7 @@ export function answerLines<T extends CallType>(type: T, answer: Answer<T>): rea
 }
 
 /** `KEY=VALUE c2 m3 v2 l7`: created, modified, version, lease; what is zero is left out. */
-export function keyValueLine({ key, value, createRevision, modRevision, version, lease }: KeyValue): string {
+function keyValueLine({ key, value, createRevision, modRevision, version, lease }: KeyValue): string {
   const marks = [['c', createRevision] as const, ['m', modRevision] as const, ['v', version] as const, ['l', lease] as const];
   const shown = marks.filter(([, number]) => Number(number) !== 0).map(([mark, number]) => ` ${mark}${number}`);
   return `${printWord(key)}=${value && printWord(value)}${shown.join('')}`;

@@ -28,7 +28,7 @@ export const historyOf = (lineage: string): string => lineage.replace(CHECKSUM, 
 
 export const backupOf = (lineage: string): string | undefined => CHECKSUM.exec(lineage)?.[0];
 
-export interface Restore {
+interface Restore {
   readonly replica: Replica;
   readonly membership: Membership;
   /** Revisions to add. They are marked as compacted. */

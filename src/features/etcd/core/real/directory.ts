@@ -17,7 +17,7 @@ const PORTS = { client: 2379, peer: 2380, apart: 10_000, near: 100 } as const;
 const LAST_APART = 6;
 
 /** 2379 and 2380, then 22379 and 22380, and so on; from n7 on 3079 and 3080, then 3179 and 3180. */
-export function localUrl(node: NodeId, port: 'client' | 'peer'): string {
+function localUrl(node: NodeId, port: 'client' | 'peer'): string {
   return `http://127.0.0.1:${PORTS[port] + (node === 1 ? 0 : node * (node <= LAST_APART ? PORTS.apart : PORTS.near))}`;
 }
 

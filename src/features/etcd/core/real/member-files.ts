@@ -11,7 +11,7 @@ import { type RealRun, replaying, startsEmpty } from './replay.ts';
 export type Stage = 'unpacking' | 'database' | 'log' | 'replay';
 
 /** Why the store after the log's last entry is unknown, or was not taken from the log. */
-export type Limitation =
+type Limitation =
   /** There is no database, and the log starts after entry 1. */
   | 'middle'
   /** There is no database, and the member was restored from a snapshot. */

@@ -4,7 +4,7 @@ import { FileError, type ReadableFile } from './files.ts';
 import { isSegment } from './log.ts';
 import { type MemberFiles, openMemberFiles, type Stage } from './member-files.ts';
 
-export interface SourceOptions extends Pick<InputOptions, 'signal'> {
+interface SourceOptions extends Pick<InputOptions, 'signal'> {
   /** Awaited between pieces of work. */
   readonly onProgress?: (stage: Stage, done: number, total: number) => void | Promise<void>;
   /** Stores unpacked bytes outside the heap. A compressed database needs it, since it is not read in order. */

@@ -1,7 +1,7 @@
 /** The file that `etcdctl snapshot save` writes in a terminal. It stands for etcd's database file and never leaves the simulation. */
 import { crc32c } from '#wal';
 
-export interface Backup {
+interface Backup {
   /** The encoded replica. */
   readonly state: Uint8Array;
   /** The size of the member's database file, in bytes. */

@@ -30,8 +30,7 @@ import { Members } from './members.ts';
 import { decodeState, encodeState } from './snapshot.ts';
 
 /** What an entry can be answered with. */
-export type EntryResponse =
-  RangeResponse | PutResponse | DeleteRangeResponse | TxnResponse | HeaderResponse | LeaseGrantResponse | AlarmResponse;
+type EntryResponse = RangeResponse | PutResponse | DeleteRangeResponse | TxnResponse | HeaderResponse | LeaseGrantResponse | AlarmResponse;
 
 export interface Applied {
   /** By which the member that proposed the entry knows it again. */
@@ -42,7 +41,7 @@ export interface Applied {
   readonly changes: readonly Change[];
 }
 
-export interface ReplicaOptions {
+interface ReplicaOptions {
   /** Seconds: half as much again as the election timeout, rounded up. */
   readonly shortestTtl: number;
 }

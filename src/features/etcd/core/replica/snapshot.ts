@@ -10,7 +10,7 @@ import { KEY_VALUE } from '../wire/key-value.ts';
 import { bool, bytes, choice, decode, encode, int, int64, many, one, own, type Schema, schema, uint64 } from '../wire/schema.ts';
 import type { Member, MembersImage } from './members.ts';
 
-export interface State {
+interface State {
   readonly applied: number;
   readonly store: StoreImage;
   readonly leases: readonly Lease[];

@@ -358,7 +358,7 @@ const DEADLINE_EXCEEDED: EtcdError = { code: 'DeadlineExceeded', text: 'context 
 const PROPOSAL_DROPPED: EtcdError = { code: 'Unknown', text: 'raft proposal dropped' };
 
 /** What a confirmed read is known by. */
-export function contextData(context: number): Uint8Array {
+function contextData(context: number): Uint8Array {
   const data = new Uint8Array(8);
   new DataView(data.buffer).setUint32(4, context);
   return data;

@@ -2,7 +2,7 @@
 import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import type { AnyMessage, AnySchema, Field, Schema } from './schema.ts';
 
-export interface JsonOptions {
+interface JsonOptions {
   /** `go`: as Go prints a structure. `gateway`: as protocol buffers have it: numbers of 64 bits in quotes, choices by name. */
   readonly form?: 'go' | 'gateway';
   /** Ids of members and clusters as text of hexadecimal digits. */

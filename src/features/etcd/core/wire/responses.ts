@@ -77,7 +77,7 @@ const MEMBER: Schema<MemberView> = schema({
   isLearner: bool(5, 'isLearner'),
 });
 
-export interface MemberAddView extends HeaderResponse {
+interface MemberAddView extends HeaderResponse {
   readonly member: MemberView;
   readonly members: readonly MemberView[];
 }
@@ -146,7 +146,7 @@ export const LEADER_RESPONSE: Schema<HeaderResponse & { readonly kv: KeyValue }>
 });
 
 /** A watch's answer as a message; its header is the member's, with the answer's own revision. */
-export interface WatchMessage extends HeaderResponse {
+interface WatchMessage extends HeaderResponse {
   readonly watchId: number;
   readonly created: boolean;
   readonly canceled: boolean;

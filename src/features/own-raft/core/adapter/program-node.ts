@@ -103,7 +103,7 @@ export function remoteProgram(connect: (config: NodeConfig) => (line: string) =>
   };
 }
 
-export class ProgramNode {
+class ProgramNode {
   readonly #config: NodeConfig;
   readonly #disk: Disk;
   readonly #direct: DirectCall | undefined;

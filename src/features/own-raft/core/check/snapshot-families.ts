@@ -7,7 +7,7 @@ import type { Trial } from './trial.ts';
 export type Family = (script: Script, leader: NodeId, follower: NodeId, other: NodeId) => void;
 
 /** Writes, and takes a snapshot on the leader once it has applied its whole log. */
-export function writeAndCompact(script: Script, leader: NodeId, count: number): void {
+function writeAndCompact(script: Script, leader: NodeId, count: number): void {
   script.write(leader, count);
   compact(script, leader, lastIndexOf(script.node(leader).log));
 }

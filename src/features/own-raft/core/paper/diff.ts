@@ -17,7 +17,7 @@ export function withName(source: string, name: string): string {
   return name === '' ? withoutName(source) : `${withoutName(source)}\n// Change: ${name.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}`;
 }
 
-export interface DiffLine {
+interface DiffLine {
   readonly sign: '-' | '+';
   /** In the paper's program for `-`, in the changed one for `+`. */
   readonly line: number;

@@ -3,7 +3,7 @@ import type { Verdict } from '#node';
 import type { Frame } from '#sim';
 import { Referee } from './referee.ts';
 
-export interface Judgement {
+interface Judgement {
   readonly referee: Referee;
   /** The last frame that was judged. */
   last: Frame;

@@ -83,7 +83,7 @@ export function departure(rule: RuleId, field: string, found: unknown, expected:
 }
 
 /** When a call ran, on its node's clock and in the run. */
-export interface CallTime {
+interface CallTime {
   readonly clock: number;
   readonly frame: number;
 }

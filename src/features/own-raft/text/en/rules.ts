@@ -84,7 +84,7 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'snapshot-rollback': 'The state machine never goes back. A late snapshot that ends before the last applied entry must not be restored.',
 };
 
-export const OUTCOMES = [
+const OUTCOMES = [
   'no-leader',
   'not-followed',
   'not-appended',

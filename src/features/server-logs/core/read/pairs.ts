@@ -55,7 +55,7 @@ export function holdsRecord(value: string): boolean {
   );
 }
 
-export interface Envelope {
+interface Envelope {
   readonly message: string;
   /** Whether the message is a whole log line, and not only its text. */
   readonly isWholeLine: boolean;

@@ -24,7 +24,7 @@ const nameOf = (value: unknown) => (typeof value === 'string' ? value.slice(0, 4
 const idOf = (value: unknown) => (typeof value === 'string' && /^\d{1,20}$/.test(value) ? BigInt(value).toString(16) : '');
 
 /** What the event says of its node, as it was at that moment. */
-export interface TracedState {
+interface TracedState {
   readonly role: Role;
   readonly term: number;
   /** '0': for nobody. */

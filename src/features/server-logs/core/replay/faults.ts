@@ -15,7 +15,7 @@ export interface Fault {
   readonly commands: readonly string[];
 }
 
-export interface Cast {
+interface Cast {
   readonly run: ObservedRun;
   /** Members that the simulator has, by their numbers. */
   readonly numbers: ReadonlyMap<Member, number>;

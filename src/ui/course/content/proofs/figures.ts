@@ -6,7 +6,7 @@ import type { CatalogueRule } from '#scenario';
 import type { ProofId } from '../pictures/pictures.ts';
 
 /** The positions of the first and the last node of a group, counted from 0. */
-export type Group = readonly [first: number, last: number];
+type Group = readonly [first: number, last: number];
 
 /** Stands for a part of a log about which the proof knows nothing yet. */
 export const UNKNOWN = '?';

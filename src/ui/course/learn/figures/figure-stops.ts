@@ -11,7 +11,7 @@ export interface FigureStop extends Place {
   readonly hidden: readonly string[];
 }
 
-export interface StagedRun {
+interface StagedRun {
   /** The run with the steps to which the stops refer. */
   readonly run: CourseRun;
   readonly stops: readonly FigureStop[];

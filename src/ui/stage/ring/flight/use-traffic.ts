@@ -19,7 +19,7 @@ const LANDING = 240;
 /** The opacity of a token that recedes, as in flight-mark.module.css. */
 export const RECEDED = 0.45;
 
-export interface DrawnTrip extends Trip {
+interface DrawnTrip extends Trip {
   readonly flight: Flight;
   /** It is hidden while time runs too fast to follow it. */
   readonly isHeartbeat: boolean;
