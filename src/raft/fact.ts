@@ -40,7 +40,7 @@ export type VoteRequestType = 'MsgVote' | 'MsgPreVote';
 export type VoteResponseType = 'MsgVoteResp' | 'MsgPreVoteResp';
 
 /** One vote request as its receiver sees it. `vote` is the vote before the answer; `last` and `candidateLast` end the two logs. */
-interface VoteQuestion {
+export interface VoteQuestion {
   readonly node: NodeId;
   readonly voteType: VoteRequestType;
   readonly candidate: NodeId;

@@ -4,7 +4,7 @@ import type { FrameNumber } from '#sim';
 import { EVERY_BEHAVIOUR_EN } from './every-behaviour.ts';
 import { CHANGED_RULES_EN } from './free-play/changed-rules.ts';
 
-interface RuleText {
+export interface RuleText {
   readonly title: string;
   /** One plain sentence. */
   readonly says: string;
@@ -12,7 +12,7 @@ interface RuleText {
   readonly no?: string;
 }
 
-interface BreakText {
+export interface BreakText {
   readonly does: string;
   /** Implementations that had this bug; absent when none is known. Links are in rulebook/bug-reports.ts. */
   readonly who?: string;

@@ -27,7 +27,7 @@ export interface Saved {
   snapshot?: ProgramSnapshot | undefined;
 }
 
-interface Raft extends Saved {
+export interface Raft extends Saved {
   role: ProgramRole;
   commitIndex: number;
   nextIndex?: Record<number, number>;
