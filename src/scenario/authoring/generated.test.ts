@@ -82,3 +82,26 @@ test('the questions of the built-in lessons fit their runs', () => {
   const withWinner = COURSE.filter(({ text }) => text.includes('n == leader') && !/etcd: |algorithm: /.test(text));
   expect(withWinner.flatMap(({ text }) => played(text).misfits)).toEqual([]);
 });
+
+const committed = (options, note) => `scenario: x
+cluster:
+  voters: 3${options}
+steps:
+  at 1s: scene "Settled"
+  ask "Is entry 1 (term 1) on node 1 committed at this moment?"
+  choice "Yes" if nodes[1].commit >= 1 and termAt(1, 1) == 1
+  choice "No" if not (nodes[1].commit >= 1 and termAt(1, 1) == 1)
+  scene "": ${note}
+`;
+
+test('under a broken rule, a committed entry is not promised to future leaders, and a stored sentence stays', () => {
+  const promise = 'Node 1’s commit index covers this entry, so every future leader will have it.';
+  const broken = '\n  brokenRules: M07';
+  const noteOf = (options, note, language) => played(committed(options, note), language).steps[1].note;
+  expect(noteOf('', '{explanation}')).toBe(promise);
+  expect(noteOf(broken, '{explanation}')).toMatch(/^Node 1’s commit index covers this entry\. .* not guaranteed/);
+  expect(noteOf(broken, '{explanation}', 'zh')).toContain('不能保证');
+  expect(noteOf(broken, promise)).toBe(promise);
+  const { steps, misfits } = played(committed(broken, '{explanation}'));
+  expect([steps[0].question.choices.map(({ isRight }) => isRight), misfits]).toEqual([[true, false], []]);
+});

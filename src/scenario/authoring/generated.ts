@@ -5,7 +5,7 @@
  * answers it has `{explanation}` or a generated sentence, as earlier releases wrote it.
  */
 
-import { type ClusterSetup, entryAt, type Frame, type GivenLogs, regionFrame } from '#sim';
+import { type ClusterSetup, entryAt, type Frame, followsRaft, type GivenLogs, regionFrame } from '#sim';
 import { decisionWords, ruleOf } from '../decision/sentences.ts';
 import type { Ask, Question } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
@@ -37,6 +37,8 @@ interface Asked {
   readonly frames: () => readonly Frame[];
   readonly given: GivenLogs | undefined;
   readonly algorithm: ClusterSetup['algorithm'];
+  /** Whether the explanation may rely on Raft’s rules. */
+  readonly keepsRules: boolean;
   /** The numbers in the condition that the kind has matched. */
   readonly numbers: readonly number[];
   /** The numbers in the question's text, unless the author has reworded it. */
@@ -55,14 +57,15 @@ interface Kind {
   readonly explain: (asked: Asked) => Readonly<Record<Language, string>> | undefined;
 }
 
-function explanationOf(suggestion: Suggestion | undefined): ReturnType<Kind['explain']> {
-  const inLanguage = (language: Language): string => (suggestion ? wordingOf(QUESTION_WORDS[language], suggestion).explanation : '');
+function explanationOf(suggestion: Suggestion | undefined, keepsRules: boolean): ReturnType<Kind['explain']> {
+  const inLanguage = (language: Language): string =>
+    suggestion ? wordingOf(QUESTION_WORDS[language], suggestion, keepsRules).explanation : '';
   return suggestion && { en: inLanguage('en'), zh: inLanguage('zh') };
 }
 
 /** Explains the suggestion at the question's frame whose answer is the correct choice. */
 function explainSuggested(type: Suggestion['type']): Kind['explain'] {
-  return ({ frames, question, correctRule }) => {
+  return ({ frames, question, correctRule, keepsRules }) => {
     const isAnswer = (suggestion: Suggestion): boolean => {
       if (suggestion.type === 'winner') return question.choices.some(({ node, isRight }) => isRight && node === suggestion.node);
       const choice =
@@ -71,7 +74,8 @@ function explainSuggested(type: Suggestion['type']): Kind['explain'] {
           : Number('outcome' in suggestion && suggestion.outcome !== 'granted');
       return correctRule === `if ${conditionsOf(suggestion)[choice]}`;
     };
-    return explanationOf(suggestionsAt(frames(), question.frame).find((suggestion) => suggestion.type === type && isAnswer(suggestion)));
+    const found = suggestionsAt(frames(), question.frame).find((suggestion) => suggestion.type === type && isAnswer(suggestion));
+    return explanationOf(found, keepsRules);
   };
 }
 
@@ -101,9 +105,9 @@ const KINDS: readonly Kind[] = [
     condition: /^if nodes\[(\d+)\]\.commit >= (\d+) and termAt\(\1, \2\) == (\d+)$/,
     text: (language) => QUESTION_WORDS[language].committed.text(FIRST, SECOND, THIRD),
     sentences: (language) => [QUESTION_WORDS[language].committed.yes(FIRST), QUESTION_WORDS[language].committed.no],
-    explain: ({ frames, numbers: [node = 0, index = 0, term = 0], stated, correctRule }) => {
+    explain: ({ frames, numbers: [node = 0, index = 0, term = 0], stated, correctRule, keepsRules }) => {
       const found = commitmentOf(frames(), Number(stated?.n3 ?? node), { index, term });
-      return (found?.witness === undefined) === correctRule.startsWith('if not') ? explanationOf(found) : undefined;
+      return (found?.witness === undefined) === correctRule.startsWith('if not') ? explanationOf(found, keepsRules) : undefined;
     },
   },
   {
@@ -155,7 +159,9 @@ function review(
   if (!wording && stored === undefined && !note.includes(EXPLANATION)) return undefined;
   const numbers = rules.flatMap((rule) => kind.condition.exec(rule)?.slice(1).map(Number) ?? []);
   const correctRule = ask.choices.find((_, at) => question.choices[at]?.isRight)?.rule ?? '';
-  const computed = kind.explain({ ...asked, numbers, stated: wording?.groups, correctRule });
+  // A sentence that is stored in the lesson keeps its wording.
+  const keepsRules = asked.keepsRules || stored !== undefined;
+  const computed = kind.explain({ ...asked, keepsRules, numbers, stated: wording?.groups, correctRule });
   const fits = computed !== undefined;
   const sentence = computed?.[stored?.language ?? language] ?? '';
   if (stored === undefined) return { note: note.replaceAll(EXPLANATION, () => sentence).trim(), fits };
@@ -186,7 +192,7 @@ export function reviewQuestions(file: ScenarioFile, run: FileRun, language: stri
       ask &&
       question &&
       review(
-        { ask, question, frames, given: file.cluster.given, algorithm: file.cluster.algorithm },
+        { ask, question, frames, given: file.cluster.given, algorithm: file.cluster.algorithm, keepsRules: followsRaft(file.cluster) },
         step.note,
         language === 'zh' ? 'zh' : 'en',
       );

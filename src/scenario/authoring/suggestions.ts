@@ -127,7 +127,12 @@ export function conditionsOf(suggestion: Suggestion): readonly string[] {
   return [yes, `not (${yes})`];
 }
 
-export function wordingOf(words: QuestionWords, suggestion: Suggestion): { readonly text: string; readonly explanation: string } {
+/** Unless `keepsRules`, the explanation promises nothing that depends on Raft’s rules. */
+export function wordingOf(
+  words: QuestionWords,
+  suggestion: Suggestion,
+  keepsRules: boolean,
+): { readonly text: string; readonly explanation: string } {
   const { node } = suggestion;
   switch (suggestion.type) {
     case 'winner':
@@ -138,7 +143,8 @@ export function wordingOf(words: QuestionWords, suggestion: Suggestion): { reado
     }
     case 'committed': {
       const { entry, witness } = suggestion;
-      const explanation = witness === undefined ? words.committed.no : words.committed.yes(witness);
+      const yes = keepsRules ? words.committed.yes : words.committed.yesWithChangedRules;
+      const explanation = witness === undefined ? words.committed.no : yes(witness);
       return { text: words.committed.text(entry.index, entry.term, node), explanation };
     }
     case 'log':

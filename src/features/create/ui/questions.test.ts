@@ -65,7 +65,7 @@ test('the questions about a run have the suggested answers', () => {
     for (const now of [3, 8, ...commands.map((after) => after + 1)]) {
       const last = commands.find((after) => after >= now) ?? frames.length;
       for (const suggestion of suggestionsAt(frames.slice(0, last + 1), now)) {
-        expect(answerTo(source, now, offerOf(EN, suggestion))).toEqual([expectedAnswer(suggestion)]);
+        expect(answerTo(source, now, offerOf(EN, suggestion, true))).toEqual([expectedAnswer(suggestion)]);
         seen.add(suggestion.type === 'winner' ? 'winner' : `${suggestion.type}: ${expectedAnswer(suggestion)}`);
       }
     }

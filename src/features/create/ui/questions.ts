@@ -2,7 +2,7 @@
 
 import { type CardText, loadRunOptions, runScenario, suggestionsAt } from '#scenario';
 import type { Session } from '#session';
-import type { FrameNumber } from '#sim';
+import { type FrameNumber, followsRaft } from '#sim';
 import { features } from '#ui/installed-features.ts';
 import type { CreateWords } from '../text/en.ts';
 import type { CreateText } from '../text/index.ts';
@@ -31,7 +31,7 @@ export async function offersOf(session: Session, text: CreateText): Promise<Offe
     cursor + FRAMES_PER_NODE * session.frame(cursor).nodes.length,
   );
   const { frames } = runScenario(scenario, last, await loadRunOptions(scenario, features().loadProgram));
-  const aboutRun = suggestionsAt(frames, cursor, region).map((suggestion) => offerOf(text, suggestion));
+  const aboutRun = suggestionsAt(frames, cursor, region).map((suggestion) => offerOf(text, suggestion, followsRaft(scenario.cluster)));
   // The answers about logs assume the unchanged rules.
   const offers =
     code === undefined

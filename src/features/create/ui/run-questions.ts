@@ -18,6 +18,7 @@ import type { Offer } from './offer.ts';
 export function offerOf(
   { create: { questions: words }, language }: Pick<CreateText, 'create' | 'language'>,
   suggestion: Suggestion,
+  keepsRules: boolean,
 ): Offer {
   const conditions = conditionsOf(suggestion);
   const { type: kind, answerFrame, node } = suggestion;
@@ -27,7 +28,7 @@ export function offerOf(
       : suggestion.type === 'committed'
         ? words.entry(suggestion.entry.index, suggestion.entry.term)
         : words.node(node);
-  const { text, explanation } = wordingOf(QUESTION_WORDS[language], suggestion);
+  const { text, explanation } = wordingOf(QUESTION_WORDS[language], suggestion, keepsRules);
   const choices = (kind === 'log' ? words.log.choices : words.yesNo).map((choice, i) => ({
     text: choice,
     rule: `if ${conditions[i]}`,

@@ -22,6 +22,8 @@ export const QUESTIONS_EN = {
   committed: {
     text: (index: number, term: number, node: number) => `Is entry ${index} (term ${term}) on node ${node} committed at this moment?`,
     yes: (node: number) => `Node ${node}’s commit index covers this entry, so every future leader will have it.`,
+    yesWithChangedRules: (node: number) =>
+      `Node ${node}’s commit index covers this entry. This run changes Raft’s rules, so a future leader is not guaranteed to have it.`,
     no: 'No leader has committed this entry. For that, a majority must store it, or a later entry, from the leader’s own term.',
   },
   log: {

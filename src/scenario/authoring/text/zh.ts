@@ -17,6 +17,7 @@ export const QUESTIONS_ZH: QuestionWords = {
   committed: {
     text: (index, term, node) => `节点 ${node} 上的条目 ${index}（任期 ${term}）此刻是否已提交？`,
     yes: (node) => `节点 ${node} 的提交索引已覆盖该条目，因此以后的每一任领导者都会有它。`,
+    yesWithChangedRules: (node) => `节点 ${node} 的提交索引已覆盖该条目。本次运行更改了 Raft 的规则，因此不能保证以后的领导者都有它。`,
     no: '还没有领导者提交该条目。要提交它，多数派必须存有领导者本任期的该条目或其后的条目。',
   },
   log: {
