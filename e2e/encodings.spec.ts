@@ -147,3 +147,15 @@ test('a row names no term for a node whose disk cannot be read', async ({ page }
   await expect(page.locator('[data-node="1"]')).toContainText('bit flipped');
   await expect(page.locator('[data-node="1"]')).not.toContainText(/t(erm )?0/);
 });
+
+test('on a phone with seven nodes, the question why an entry is not committed stays within the logs', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#paper-figure-7?step=7');
+  const question = cluster.button('Why not committed?');
+  await expect(question).toBeInViewport({ ratio: 1 });
+  const overhang = await question.evaluate(
+    (button) => button.parentElement.getBoundingClientRect().left - button.getBoundingClientRect().left,
+  );
+  expect(overhang).toBeLessThanOrEqual(0);
+});
