@@ -188,6 +188,21 @@ const LOGS = [
   ],
   [`${NODE} rejects AppendEntries from ${NODE}`, (at, _id, from) => at.hasFact('AppendRejected') && at.message.from === +from],
   [
+    `${NODE} rejects AppendEntries: no entry (\\d+)`,
+    (at, _id, index) => at.frame.facts.some((fact) => fact.type === 'AppendRejected' && fact.index === +index && fact.ownTerm === 0),
+  ],
+  [
+    `${NODE} rejects AppendEntries: entry (\\d+) differs`,
+    (at, _id, index) => at.frame.facts.some((fact) => fact.type === 'AppendRejected' && fact.index === +index && fact.ownTerm > 0),
+  ],
+  [
+    `${NODE} overwrites its entries (\\d+) to \\d+`,
+    (at, id, first) =>
+      at.past.some(
+        ({ event, facts }) => event.node === +id && facts.some(({ type, index }) => type === 'ConflictFound' && index === +first),
+      ),
+  ],
+  [
     `${NODES} overwrites? (?:a conflicting entry|conflicting entries .*)`,
     (at, nodes) =>
       at.each(nodes, ({ id }) =>

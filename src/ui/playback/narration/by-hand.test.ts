@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
 import { EN } from '#view/text';
 import { markOf } from '#view/timeline';
-import { figure7ByHand, generatedRun, replayOf } from './by-hand.testkit.ts';
+import { FIGURE_7, figure7ByHand, generatedRun, manualRun, replayOf } from './by-hand.testkit.ts';
 
 test.each([
   ['figure-7-by-hand', {}],
@@ -79,4 +79,12 @@ test('a paused replay can be resumed at any speed, until the user steps', async 
     session.previous();
     expect(session.store.getState().isResumable).toBe(false);
   }
+});
+
+test('after Deliver all, the headlines name each rejected index and the overwritten entries', async () => {
+  const run = manualRun(FIGURE_7, { algorithm: 'paper' }).give({ type: 'timeout', node: 1 }).give({ type: 'deliver-all' });
+  const headlines = (await replayOf(run)).shown.map(({ headline }) => headline).filter((headline) => headline.startsWith('Node 7 '));
+  expect(headlines).toContain('Node 7 rejects AppendEntries: entry 4 differs');
+  expect(headlines).toContain('Node 7 overwrites its entries 4 to 11');
+  expect(new Set(headlines).size).toBe(headlines.length);
 });

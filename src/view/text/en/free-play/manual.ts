@@ -1,5 +1,5 @@
 /** English: the narration of manual mode. Its controls are in views.ts. */
-import type { NodeId } from '#raft';
+import type { Index, NodeId } from '#raft';
 import { ref } from '../names.ts';
 
 export const MANUAL_EN = {
@@ -20,6 +20,10 @@ export const MANUAL_EN = {
     `The command has stopped at its limit of ${deliveries} deliveries or ${timers} timer events. Give it again to continue.`,
   stoppedClock: 'In manual mode its clock is stopped until you choose Time out.',
   stoppedLease: 'Its clock is stopped in manual mode, so with CheckQuorum it ignores candidates until you time it out too.',
+  /** The headlines of a replayed log repair. */
+  rejectsMissing: (node: NodeId, index: Index) => `${ref.Node(node)} rejects AppendEntries: no entry ${index}`,
+  rejectsConflicting: (node: NodeId, index: Index) => `${ref.Node(node)} rejects AppendEntries: entry ${index} differs`,
+  overwritesRange: (node: NodeId, first: Index, last: Index) => `${ref.Node(node)} overwrites its entries ${first} to ${last}`,
   next: {
     elect: 'No messages are waiting. Select a node and press Time out.',
     lead: 'No messages are waiting. Write a value, or select a node and press Heartbeat or Time out.',
