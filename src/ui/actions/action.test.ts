@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { RecordedSession } from '#session';
 import { leaderOf } from '#sim';
 import { openDesk } from '#testkit/session/session';
@@ -6,6 +6,7 @@ import { EN, fetchChinese } from '#view/text';
 import { actionStatus, runAction } from './action.ts';
 import { NODE_MENU } from './node-actions.ts';
 import { ACTION_IDS, SHORTCUTS } from './shortcuts.ts';
+import { STAGE_ACTIONS } from './stage-actions.ts';
 
 function contextOf(session, node, allows = () => true) {
   const state = session.store.getState();
@@ -94,4 +95,12 @@ test('the search does not open over a graded question', async () => {
   const graded = { ...context, page: { isGradedLessonOpen: () => true } };
   expect([context, graded].map((each) => actionStatus(SHORTCUTS.palette, each))).toEqual(['enabled', 'not-applicable']);
   session.dispose();
+});
+
+test('writes that are given before the run has recorded the first get different values', async () => {
+  const { session } = await electedCluster();
+  const values = () => session.scenario().acts.map(({ command }) => command.op.value);
+  for (let click = 0; click < 3; click += 1) runAction(STAGE_ACTIONS.write, contextOf(session));
+  await vi.waitFor(() => expect(values()).toHaveLength(3), { timeout: 30_000 });
+  expect(values()).toEqual(['7', '8', '9']);
 });
