@@ -85,3 +85,19 @@ function warningReason({ events, language, manual }: Catalogue, reason: WarningR
   const isPitfall = (each: string): each is Pitfall => Object.hasOwn(errors.pitfall, each);
   return isPitfall(reason) ? errors.pitfall[reason] : events.note[reason];
 }
+
+interface LineResult {
+  readonly line: number;
+  readonly ok: boolean;
+  readonly mistake?: string;
+}
+
+/** Counts the lines that have a mistake apart from the expectations, because such a line has checked nothing. */
+export function expectationCounts({ exports: { file: words } }: Catalogue, results: readonly LineResult[]): readonly string[] {
+  const checked = results.filter(({ mistake }) => mistake === undefined);
+  const mistakenLines = new Set(results.filter(({ mistake }) => mistake !== undefined).map(({ line }) => line));
+  return [
+    ...(mistakenLines.size > 0 ? [words.problems(mistakenLines.size)] : []),
+    ...(checked.length > 0 ? [words.held(checked.filter(({ ok }) => ok).length, checked.length)] : []),
+  ];
+}

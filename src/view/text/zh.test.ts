@@ -371,9 +371,7 @@ test('English texts hold no Chinese, but for the name of the language', () => {
 // What stands in quotes is to be typed as it is.
 test('no English sentence stands in Chinese', () => {
   const bad = told.flatMap(({ path, zh }) =>
-    zh
-      .filter((text) => /(?:[A-Za-z]{2,} ){3,}/.test(`${text}`.replaceAll(/npm run scenario|“[^”]*”/g, '')))
-      .map((text) => `${path}: ${text}`),
+    zh.filter((text) => /(?:[A-Za-z]{2,} ){3,}/.test(`${text}`.replaceAll(/“[^”]*”/g, ''))).map((text) => `${path}: ${text}`),
   );
   expect(bad).toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { mayNeedUpdate } from '#ui/kit/files.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useText } from '#ui/session-context.tsx';
-import { failedExpectationText, fileTroubleText, fileWarningText } from '#view/export';
+import { expectationCounts, failedExpectationText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import styles from './export.module.css';
 
@@ -20,11 +20,11 @@ export function findingsOfRun(text: Catalogue, { expectations, trouble, warnings
 }
 
 /** Is empty for a run that has nothing to report. */
-function summaryOf({ screen, exports: { file: words } }: Catalogue, { expectations, trouble, warnings }: FileRun): string {
+function summaryOf(text: Catalogue, { expectations, trouble, warnings }: FileRun): string {
+  const { file: words } = text.exports;
   if (trouble !== undefined) return words.ended;
-  const met = expectations.filter(({ ok }) => ok).length;
-  return screen.sentences([
-    ...(expectations.length > 0 ? [words.held(met, expectations.length)] : []),
+  return text.screen.sentences([
+    ...expectationCounts(text, expectations),
     ...(warnings.length > 0 ? [words.warnings(warnings.length)] : []),
   ]);
 }
