@@ -320,10 +320,9 @@ test('nothing on the page or in Present gives away the answer to a lesson’s fi
   }
 });
 
-test('a hall is asked, sees the answer played, and goes on to the next lesson; the speaker has the replies', { tag: '@windows' }, async ({
-  page,
-  context,
-}) => {
+test('an audience is asked, sees the answer played, and goes on to the next lesson; the speaker has the replies', {
+  tag: '@windows',
+}, async ({ page, context }) => {
   await calm(page);
   await page.goto('./?lesson=lessons/03-split-vote');
   await expect(lessonOf(page)).toContainText('Which node wins term 1?');

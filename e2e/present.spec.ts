@@ -1,4 +1,4 @@
-/** A demonstration in front of a room: beats, a clicker, drawing, the speaker's window, and back when it goes off the road. */
+/** A demonstration in front of an audience: scenes, a clicker, drawing, the speaker's window, and the way back after a detour. */
 import type { BrowserContext } from 'playwright/test';
 import { EN } from '#view/text';
 import { ClusterPage } from './support/cluster-page.ts';

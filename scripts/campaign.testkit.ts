@@ -85,7 +85,7 @@ const MET_BY_REGIONS = [
 
 /** `shard`: 0 or 1. */
 export function dailyCampaignOfRegions(shard: number): void {
-  test(`shard ${shard} of regions that split, move and sleep in bad weather, some with placement, raises no alarm`, {
+  test(`shard ${shard} of regions that split, move and sleep under random faults, some with placement, raises no alarm`, {
     timeout: 900_000,
   }, async () => {
     const said = await saidBy('regions-chaos', String(REGION_EVENTS / 2), String(shard + 1), '2');

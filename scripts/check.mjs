@@ -19,7 +19,7 @@ if (process.argv.length > 2) {
 const root = resolve(import.meta.dirname, '..');
 const bin = (name) => resolve(root, 'node_modules/.bin', name);
 
-/** Impure by design; the pure program meets them because their floor's index.ts names them. */
+/** Impure by design; the pure program meets them because their layer's index.ts names them. */
 const IMPURE = /^src\/wal\/idb-[^(]*\(\d+,\d+\): error/;
 
 const STEPS = [

@@ -8,7 +8,7 @@ import { PRESETS } from '#scenario';
 import type { NodeView } from '#sim';
 import { checkDirectory, decodeMetadata, diskOf, dumpLog, recover } from '#wal';
 import { diskArchive } from '../src/session/disk/files.ts';
-import { openDesk, testRoom } from '../src/session/session.testkit.ts';
+import { openTestSession, testPool } from '../src/session/session.testkit.ts';
 
 type Files = readonly { readonly path: string; readonly bytes: Uint8Array }[];
 
@@ -48,7 +48,7 @@ function expectAsShown(files: Files, node: NodeView): number {
 const SOUND = ['calm-election', 'split-vote', 'leader-crash', 'minority-partition', 'follower-far-behind', 'disruptive-returner'];
 
 test.each(PRESETS.map(({ id }) => id).filter((id) => SOUND.includes(id)))('a disk exported from %s reads as the frame says', async (id) => {
-  const { session } = await openDesk({ fragment: `#${id}`, room: testRoom() });
+  const { session } = await openTestSession({ fragment: `#${id}`, pool: testPool() });
   session.seek(Number.MAX_SAFE_INTEGER);
   for (let i = 0; i < 100; i += 1) await session.next();
   const { head } = session.store.getState();
@@ -67,7 +67,7 @@ test.each(PRESETS.map(({ id }) => id).filter((id) => SOUND.includes(id)))('a dis
 });
 
 test('an export begins with what etcd puts at the head of a log: a crc, the metadata, a mark of no snapshot', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=80' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=80' });
   const files = await session.exportDisk(1);
   expect(files?.map(({ path }) => path)).toEqual(['wal/0000000000000000-0000000000000000.wal']);
   const lines = dumpLog(diskOf(new Map(files?.map(({ path, bytes }) => [path, bytes]))));
@@ -75,7 +75,7 @@ test('an export begins with what etcd puts at the head of a log: a crc, the meta
 });
 
 test('a node that has never started has no directory', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election' });
+  const { session } = await openTestSession({ fragment: '#calm-election' });
   session.seek(0);
   expect(await session.exportDisk(1)).toBeUndefined();
 });
@@ -83,7 +83,7 @@ test('a node that has never started has no directory', async () => {
 test('a downloaded archive, unpacked, passes the command that verifies directories', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'flotilla-export-'));
   try {
-    const { session } = await openDesk({ fragment: '#follower-far-behind' });
+    const { session } = await openTestSession({ fragment: '#follower-far-behind' });
     session.seek(Number.MAX_SAFE_INTEGER);
     const { name, blob } = diskArchive(1, (await session.exportDisk(1)) ?? []);
     writeFileSync(join(folder, name), new Uint8Array(await blob.arrayBuffer()));

@@ -6,7 +6,7 @@ import { decodeLink, encodeLink, presetScenario, runScenario, type Scenario } fr
 import { DEFAULT_SETUP, type Frame, LocalRun, lastIdOf } from '#sim';
 import { logAxis } from '#view/log';
 import { Disk, decodeMetadata, directoryOf, encodeMetadata, packFile, recover, SharedLog, saveSnapshotFile, WAL } from '#wal';
-import { openDesk } from '../src/session/session.testkit.ts';
+import { openTestSession } from '../src/session/session.testkit.ts';
 
 const SETUP = { ...DEFAULT_SETUP, voters: 3, segmentBytes: 1_024 };
 const CLUSTER = clusterId();
@@ -192,7 +192,7 @@ test('any flipped byte of a loaded log is noticed at the start, or is in what no
 });
 
 test('a run with a loaded disk is the same run from its link, and after undo and redo', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=80' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=80' });
   await session.act({ type: 'crash', node: 2 });
   const files = (await session.exportDisk(2))?.map(packFile) ?? [];
   await session.act({ type: 'load-disk', node: 2, files });

@@ -1,7 +1,7 @@
 /** `npm run regions-chaos`: regions that split and move under random faults. The seed of a run also chooses its options. */
 import { BREAK_IDS, type BreakId } from '#raft';
 import { type ClusterSetup, type Frame, HEARTBEAT_WAYS } from '#sim';
-import { inWeather } from '#testkit/sim/regions/weather';
+import { withRandomFaults } from '#testkit/sim/regions/random-faults';
 import { atMost, runCommand, UsageError, wholeNumber } from '../src/cli/command.ts';
 import { processTerminal } from '../src/cli/terminal.ts';
 import { REGIONS_CHAOS } from './campaign-commands.ts';
@@ -54,7 +54,7 @@ process.exitCode = await runCommand(REGIONS_CHAOS, process.argv.slice(2), termin
   let [events, runs] = [0, 0];
   for (let seed = first; events < wanted; seed += step) {
     terminal.progress?.(`${events} of ${wanted} events`);
-    const { run, broken } = inWeather(seed, ACTS, optionsOf(seed, brokenRules), look);
+    const { run, broken } = withRandomFaults(seed, ACTS, optionsOf(seed, brokenRules), look);
     runs += 1;
     events += run.head.number;
     if (broken === undefined) continue;

@@ -1,5 +1,5 @@
 /**
- * Runs a TypeScript entry with the floors' # imports in Node: `node scripts/run.mjs path/to/file.ts args…`
+ * Runs a TypeScript entry with the layers' # imports in Node: `node scripts/run.mjs path/to/file.ts args…`
  *
  * Vite bundles our own source into one module under node_modules/.cache (packages stay outside) and this process imports it,
  * so that the exit code, the streams and Ctrl-C are the script's own.

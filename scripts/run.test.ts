@@ -21,7 +21,7 @@ function runScript(source: string, ...args: readonly string[]) {
   return node(['scripts/run.mjs', file, ...args]);
 }
 
-test('a TypeScript entry runs in Node with the imports of the floors and its own arguments', () => {
+test('a TypeScript entry runs in Node with the imports of the layers and its own arguments', () => {
   const { stdout, status } = runScript(
     "import { LIMITS, type Frame } from '#sim';\nconst frames: Frame[] = [];\nconsole.log(LIMITS.machines, frames.length, ...process.argv.slice(2));",
     'one',

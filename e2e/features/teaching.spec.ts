@@ -219,33 +219,33 @@ test('a lecture is presented as one, from its link in another browser', { tag: '
   await expect(page.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
   await expectNoViolation(page, ['light', 'dark'], 'a lecture', 'main');
 
-  const hall = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-  await hall.goto(await draftLink(page));
-  await expect(teach(hall).parts.getByRole('heading')).toHaveText([/^1\. Start/, /^2\. New slide/, /^3\. Leader crash/]);
-  await expect(teach(hall).parts.locator('img')).toHaveCount(2);
-  await button(hall, 'Present').click();
+  const audience = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  await audience.goto(await draftLink(page));
+  await expect(teach(audience).parts.getByRole('heading')).toHaveText([/^1\. Start/, /^2\. New slide/, /^3\. Leader crash/]);
+  await expect(teach(audience).parts.locator('img')).toHaveCount(2);
+  await button(audience, 'Present').click();
   for (const slide of [/^Monday/, /Five followers\./, /One <b>leader<\/b>/, /A leaderScene 1\//]) {
-    await expect(region(hall, 'Presentation')).toContainText(slide);
-    if (slide.source.startsWith('One')) await hall.reload();
-    await expect(region(hall, 'Presentation')).toContainText(slide);
-    await hall.keyboard.press('PageDown');
+    await expect(region(audience, 'Presentation')).toContainText(slide);
+    if (slide.source.startsWith('One')) await audience.reload();
+    await expect(region(audience, 'Presentation')).toContainText(slide);
+    await audience.keyboard.press('PageDown');
   }
-  await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
-  await hall.reload();
-  await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
-  await hall.keyboard.press('ArrowDown');
-  await expect(region(hall, 'Presentation')).not.toContainText(/Scene 2\//);
+  await expect(region(audience, 'Presentation')).toContainText(/Scene 2\//);
+  await audience.reload();
+  await expect(region(audience, 'Presentation')).toContainText(/Scene 2\//);
+  await audience.keyboard.press('ArrowDown');
+  await expect(region(audience, 'Presentation')).not.toContainText(/Scene 2\//);
   // A part without questions has no voting card, so Q shows the link to the step.
-  await hall.keyboard.press('q');
-  await expect(hall.getByRole('dialog')).not.toContainText('Voting');
-  await hall.keyboard.press('Escape');
-  await hall.keyboard.press('Escape');
-  await expect(lessonArea(hall)).toContainText('Monday, part 3 of 3');
-  await button(hall, 'Back to the lecture').click();
-  await expect(hall.getByRole('heading', { name: 'Monday' })).toBeVisible();
+  await audience.keyboard.press('q');
+  await expect(audience.getByRole('dialog')).not.toContainText('Voting');
+  await audience.keyboard.press('Escape');
+  await audience.keyboard.press('Escape');
+  await expect(lessonArea(audience)).toContainText('Monday, part 3 of 3');
+  await button(audience, 'Back to the lecture').click();
+  await expect(audience.getByRole('heading', { name: 'Monday' })).toBeVisible();
   await header(page).share.click();
-  await letAllFall(hall, { 'monday.json': await download(page, 'Save as a file') });
-  await expect(hall.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
+  await letAllFall(audience, { 'monday.json': await download(page, 'Save as a file') });
+  await expect(audience.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
 });
 
 test('the unit is presented with one click, and its copies give a handout and an assignment', async ({ page }) => {

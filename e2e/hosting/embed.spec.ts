@@ -6,7 +6,7 @@ import { expect, test } from '../support/test.ts';
 const inside = (page: Page): FrameLocator => page.frameLocator('iframe').first();
 const shown = (page: Page) => inside(page).locator('[data-settled]');
 
-interface Told {
+interface EmbedMessage {
   readonly type: string;
   readonly [field: string]: unknown;
 }
@@ -34,8 +34,8 @@ async function say(page: Page, message: unknown): Promise<void> {
   await page.evaluate((data) => document.querySelector('iframe')?.contentWindow?.postMessage(data, '*'), message);
 }
 
-async function told(page: Page, type: string): Promise<readonly Told[]> {
-  const all = await page.evaluate(() => (window as unknown as { told: Told[] }).told);
+async function told(page: Page, type: string): Promise<readonly EmbedMessage[]> {
+  const all = await page.evaluate(() => (window as unknown as { told: EmbedMessage[] }).told);
   return all.filter((each) => each.type === type);
 }
 

@@ -35,7 +35,7 @@ test.each([
   ['a text that no file names', 'title', 'heading', ['panel.title']],
   ['a text that only a remark names', 'const { title, rows } = ', '// title\nconst { rows } = ', ['panel.title']],
   ['a table that nobody looks into', 'rows[side]', 'rows', ['panel.rows.left', 'panel.rows.right']],
-  ['a code that no floor gives', 'cut-off', 'too-long', ['notices.link.cut-off.text']],
+  ['a code that no layer gives', 'cut-off', 'too-long', ['notices.link.cut-off.text']],
 ])('reported: %s', (_, from, to, found) => {
   const sources = SAID.map((source) => source.replace(from, to));
   expect(unsaid(pathsOf(CATALOGUE), sources)).toEqual(found);

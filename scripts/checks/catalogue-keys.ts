@@ -13,12 +13,12 @@ export function pathsOf(value: unknown, above: readonly string[] = []): readonly
 }
 
 /** What stands in one file: its words, and those of them that are looked into by a value. */
-interface Said {
+interface FileWords {
   readonly words: ReadonlySet<string>;
   readonly lookedInto: ReadonlySet<string>;
 }
 
-function wordsOf(source: string): Said {
+function wordsOf(source: string): FileWords {
   const code = source.replaceAll(/\/\*[\s\S]*?\*\/|(?<!:)\/\/.*/g, '');
   const lookedInto = new Set([...code.matchAll(/([\w$]+)\)?\??\.?\[(?!\])/g)].map(([, word]) => word ?? ''));
   // A table that was given another name: { when: words } … words[status].
@@ -31,24 +31,24 @@ export function unsaid(paths: readonly (readonly string[])[], sources: readonly 
   return unsaidIn(sources.map(wordsOf), paths);
 }
 
-function unsaidIn(files: readonly Said[], paths: readonly (readonly string[])[]): readonly string[] {
+function unsaidIn(files: readonly FileWords[], paths: readonly (readonly string[])[]): readonly string[] {
   return paths.filter((path) => !isSaid(files, path)).map((path) => path.join('.'));
 }
 
-/** Tables with a line for each code of another floor: the code must stand there, be it put together of two words (`link.cut-off`). */
+/** Tables with a line for each code of another layer: the code must stand there, be it put together of two words (`link.cut-off`). */
 const BY_CODE = ['notices', 'presets', 'events.droppedBecause'];
 
 /** What the sentences of a run are called where they are told. */
 const ALSO: Readonly<Record<string, string>> = { events: 't' };
 
-function isSaid(files: readonly Said[], path: readonly string[]): boolean {
+function isSaid(files: readonly FileWords[], path: readonly string[]): boolean {
   const table = BY_CODE.find((each) => path.join('.').startsWith(`${each}.`))?.split('.').length;
   if (table === undefined) return files.some((file) => says(file, path));
   const code = path[table]?.split('.').at(-1) ?? '';
   return files.some(({ words }) => words.has(code));
 }
 
-function says({ words, lookedInto }: Said, path: readonly string[]): boolean {
+function says({ words, lookedInto }: FileWords, path: readonly string[]): boolean {
   return path.every((key, place) => {
     const above = path[place - 1];
     // The first keys are handed from file to file under other names; the last two tell.

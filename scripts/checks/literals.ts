@@ -116,7 +116,7 @@ export function filesUnder(folder: string, wanted: RegExp): readonly string[] {
     .sort();
 }
 
-/** Every word outside the catalogues, on the floor that draws and in the features. */
+/** Every word outside the catalogues, on the layer that draws and in the features. */
 export function literalsUnder(root: string): readonly Literal[] {
   const drawing = ['src/ui', 'src/features'].flatMap((folder) => filesUnder(join(root, folder), /(?<!\.test|\.testkit)\.tsx?$/));
   return drawing.flatMap((path) => literalsOf(relative(root, path).replaceAll('\\', '/'), readFileSync(path, 'utf8')));

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { sentBy } from '#sim';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { whatIf } from '#view/step';
 import { EN } from '#view/text';
 import type { Claim } from './claim.testkit.ts';
@@ -93,7 +93,7 @@ test('claims about elections and commits come true', () => {
 });
 
 test('the next event and the preview of a delivery are what then happens', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const shown = (): Frame => session.frame(session.store.getState().cursor);
   const previews = { complete: 0, waiting: 0 };
   for (let seed = 1; seed <= SEEDS / 2; seed++) {

@@ -20,7 +20,7 @@ import {
 import { GOLDEN_LESSON, GOLDEN_SOLUTION } from '#testkit/scenario/link/golden-lesson-links';
 import { GOLDEN_LINKS } from '#testkit/scenario/link/golden-links';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { golden, storedText, testFormats } from './released.testkit.ts';
 
 function decode(link) {
@@ -112,7 +112,7 @@ testFormats([
     format: 'program link, version 1',
     async open() {
       const [fragment] = storedText('src/features/own-raft/programs/golden-link.txt').split('\n');
-      const { session } = await openDesk({ fragment });
+      const { session } = await openTestSession({ fragment });
       const { rule, frame } = session.setup().code.verdict;
       const stepsToMistake = frame - session.store.getState().cursor;
       await session.next();

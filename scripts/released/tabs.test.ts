@@ -1,10 +1,10 @@
 /** The session storage of a tab, as a reload reads it. */
 import { FakeStorage } from '#testkit/page/storage';
-import { openDesk, shown, testScreens } from '#testkit/session/session';
+import { openTestSession, shown, testScreens } from '#testkit/session/session';
 import { browserProfile, golden, testFormats } from './released.testkit.ts';
 
 async function reload({ fragment, sessionStorage }) {
-  return (await openDesk({ fragment, storage: new FakeStorage(sessionStorage) })).session;
+  return (await openTestSession({ fragment, storage: new FakeStorage(sessionStorage) })).session;
 }
 
 function placeOf(session) {
@@ -75,7 +75,11 @@ testFormats([
     async open() {
       const { fragment, sessionStorage } = TABS_OF_1_8.inChallenge;
       const screens = testScreens('lesson', { address: sessionStorage['flotilla/laboratory'] });
-      const { session } = await openDesk({ fragment: fragment.split('&lesson=')[0], storage: new FakeStorage(sessionStorage), screens });
+      const { session } = await openTestSession({
+        fragment: fragment.split('&lesson=')[0],
+        storage: new FakeStorage(sessionStorage),
+        screens,
+      });
       const challenge = placeOf(session).hash;
       screens.go('lab');
       await session.idle();
@@ -88,7 +92,11 @@ testFormats([
     async open() {
       const { fragment, sessionStorage } = JSON.parse(golden('tab-in-challenge-1.10.0.json'));
       const screens = testScreens('lesson', { address: sessionStorage['flotilla/laboratory'] });
-      const { session } = await openDesk({ fragment: fragment.split('&lesson=')[0], storage: new FakeStorage(sessionStorage), screens });
+      const { session } = await openTestSession({
+        fragment: fragment.split('&lesson=')[0],
+        storage: new FakeStorage(sessionStorage),
+        screens,
+      });
       const challenge = placeOf(session).hash;
       screens.go('lab');
       await session.idle();

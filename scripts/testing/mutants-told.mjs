@@ -1,7 +1,7 @@
 /** For scripts/testing/mutants.mjs: says of each mutant that no test notices that it is there, as soon as it is known; a run takes long. */
 import { relative } from 'node:path';
 
-class Told {
+class SurvivorReporter {
   onMutantTested({ status, fileName, location, replacement, mutatorName }) {
     if (status !== 'Survived' && status !== 'NoCoverage') return;
     const { line, column } = location.start;
@@ -9,4 +9,4 @@ class Told {
   }
 }
 
-export const strykerPlugins = [{ kind: 'Reporter', name: 'told', injectableClass: Told }];
+export const strykerPlugins = [{ kind: 'Reporter', name: 'told', injectableClass: SurvivorReporter }];

@@ -2,8 +2,8 @@
  * Mutation testing: the source is changed in thousands of small ways, one at a time, and the tests that reach the place run.
  *
  * `npm run mutants [-- --concurrency N] [--sample N [--seed S]] [PLACE…]`: PLACEs are names in src/raft (`config.ts`), or files and folders with their
- * floor (`node/process.ts`, `sim/network`, `session`); default: all of src/raft. With --sample only N lines by chance are changed: five to fifteen
- * minutes for 30 of them on a machine that does nothing else, where a whole floor takes hours. Says of each mutant that survives where it is as soon
+ * layer (`node/process.ts`, `sim/network`, `session`); default: all of src/raft. With --sample only N lines by chance are changed: five to fifteen
+ * minutes for 30 of them on a machine that does nothing else, where a whole layer takes hours. Says of each mutant that survives where it is as soon
  * as it is known; at the end those that are not listed in equivalent-mutants.json, and the share killed; fails if there is such a
  * survivor. No part of `npm run check`.
  */
@@ -16,7 +16,7 @@ import { placesOf, SCOPES } from './mutant-scopes.mjs';
 
 const root = resolve(import.meta.dirname, '../..');
 const source = resolve(root, 'src');
-const FLOORS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
+const LAYERS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
 /** Tested by runs of many clusters, or checks themselves, or tables: they are changed only if they are named. */
 const APART = /\/(?:groups|regions|conformance|check|presets|course)\//;
 const USAGE = `npm run mutants -- [--concurrency N] [--sample N [--seed S]] [--scope faults | PLACE…]
@@ -58,9 +58,9 @@ if (scope !== undefined) process.env.MUTANTS_OWN_TESTS = '1';
 
 function named(file) {
   const inSource = file.replace(/^src\//, '').replace(/\/$/, '');
-  const found = FLOORS.includes(inSource) || inSource.includes('/') ? inSource : `raft/${inSource}`;
-  if (!FLOORS.includes(found.split('/')[0]) || !existsSync(resolve(source, found)))
-    throw new Error(`${file} is no file or folder of ${FLOORS.join(', ')}`);
+  const found = LAYERS.includes(inSource) || inSource.includes('/') ? inSource : `raft/${inSource}`;
+  if (!LAYERS.includes(found.split('/')[0]) || !existsSync(resolve(source, found)))
+    throw new Error(`${file} is no file or folder of ${LAYERS.join(', ')}`);
   return found.endsWith('.ts') ? found : sourcesOf(found);
 }
 
@@ -148,19 +148,19 @@ async function loadStryker() {
 
 const { Stryker } = await loadStryker();
 
-/** What became of the mutants of one floor's files. */
-async function mutantsOf(floor) {
-  const own = places.filter((place) => place.startsWith(`${floor}/`));
+/** What became of the mutants of one layer's files. */
+async function mutantsOf(layer) {
+  const own = places.filter((place) => place.startsWith(`${layer}/`));
   if (own.length === 0) return [];
   // Read by mutants.vitest.ts, in processes of their own.
-  process.env.MUTANTS_FLOOR = floor;
+  process.env.MUTANTS_LAYER = layer;
   return new Stryker({
     testRunner: 'vitest',
     plugins: ['@stryker-mutator/vitest-runner', resolve(import.meta.dirname, 'mutants-told.mjs')],
     vitest: { configFile: 'scripts/testing/mutants.vitest.ts' },
     coverageAnalysis: 'perTest',
     // Their modules are loaded once for all tests: what is worked out then cannot be changed later.
-    ignoreStatic: floor !== 'raft',
+    ignoreStatic: layer !== 'raft',
     mutate: own.map((file) => `src/${file}`),
     ignorePatterns: ['**', '!package.json', '!scripts/testing/mutants.vitest.ts', '!scripts/build/**', '!src/**', '!recordings/**'],
     concurrency: Number(values.concurrency),
@@ -177,7 +177,7 @@ async function mutantsOf(floor) {
 }
 
 const results = [];
-for (const floor of FLOORS) results.push(...(await mutantsOf(floor)));
+for (const layer of LAYERS) results.push(...(await mutantsOf(layer)));
 
 const listed = equivalents();
 const seen = new Set();

@@ -1,4 +1,4 @@
-/** The tests that mutants of a floor are held against: its own, and those of the floors above that are quick or see every fact of a run. */
+/** The tests that mutants of a layer are held against: its own, and those of the layers above that are quick or see every fact of a run. */
 import { defineConfig } from 'vitest/config';
 import { changedClasses } from '../build/changed-classes.mjs';
 
@@ -18,7 +18,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
 /** For a scope: behaviour tests of `node` and `sim` alone. A changed hash of an old link does not count as noticing a fault. */
 const OWN_TESTS = ['src/node/*.test.ts', 'src/sim/{loop/agenda,simulation}.test.ts', 'src/sim/{monitors,network,stories}/*.test.ts'];
 
-const floor = process.env.MUTANTS_FLOOR ?? 'raft';
+const layer = process.env.MUTANTS_LAYER ?? 'raft';
 
 // biome-ignore lint/style/noDefaultExport: Vitest reads the default export of its config file.
 export default defineConfig({
@@ -26,17 +26,17 @@ export default defineConfig({
   test: {
     name: 'mutants',
     environment: 'node',
-    include: process.env.MUTANTS_OWN_TESTS ? OWN_TESTS : [...(TESTS[floor] ?? [])],
+    include: process.env.MUTANTS_OWN_TESTS ? OWN_TESTS : [...(TESTS[layer] ?? [])],
     // Slow, and it should not take luck to see a mistake.
     exclude: [
       '**/properties.test.ts',
       '**/crash-points.test.ts',
       '**/*.browser.test.ts',
       'src/sim/node-worker.test.ts',
-      ...(floor === 'raft' ? [] : ['src/node/conformance/transcripts.test.ts']),
+      ...(layer === 'raft' ? [] : ['src/node/conformance/transcripts.test.ts']),
     ],
     // To load all modules anew for each file takes more than the tests do. Those of the core are held to it as before.
-    isolate: floor === 'raft',
+    isolate: layer === 'raft',
     // A test that is only slow has noticed nothing.
     testTimeout: 180_000,
     hookTimeout: 60_000,

@@ -18,7 +18,7 @@ import {
   writeTrace,
 } from '#scenario';
 import { DEFAULT_SETUP, nodeConfig } from '#sim';
-import { memoryStorage, openDesk, shown, testRoom } from '#testkit/session/session';
+import { memoryStorage, openTestSession, shown, testPool } from '#testkit/session/session';
 
 const MISSING_PROGRAM = /no etcd program was given\. Pass the option `program`/;
 
@@ -68,13 +68,13 @@ test('a node worker loads the program through its loader', async () => {
 
 test.each(['etcd-put', 'two-regions'])('a session opens, changes, shares and restores %s', async (id) => {
   const storage = memoryStorage();
-  const { session, address, hide } = await openDesk({ storage, fragment: `#${id}` });
+  const { session, address, hide } = await openTestSession({ storage, fragment: `#${id}` });
   expect(await session.share()).toMatch(`#${id}?`);
   await session.act({ type: 'crash', node: 1 });
   await session.undo();
   await session.settled();
   hide();
-  const restored = (await openDesk({ storage, fragment: address.read() })).session;
+  const restored = (await openTestSession({ storage, fragment: address.read() })).session;
   expect(restored.store.getState()).toMatchObject({ name: id, status: 'ready', notice: null });
   expect(shown(restored)).toEqual(shown(session));
   expect(restored.branches()).toHaveLength(1);
@@ -83,11 +83,11 @@ test.each(['etcd-put', 'two-regions'])('a session opens, changes, shares and res
 
 test.each(['etcd-put', 'two-regions'])('a restored session of %s reports disks that are gone', async (id) => {
   const storage = memoryStorage();
-  const { session, address, hide } = await openDesk({ storage, fragment: `#${id}`, room: testRoom() });
+  const { session, address, hide } = await openTestSession({ storage, fragment: `#${id}`, pool: testPool() });
   await session.act({ type: 'heal-all' });
   await session.settled();
   hide();
-  const restored = (await openDesk({ storage, fragment: address.read(), room: testRoom() })).session;
+  const restored = (await openTestSession({ storage, fragment: address.read(), pool: testPool() })).session;
   expect(restored.store.getState()).toMatchObject({ status: 'ready', notice: { code: 'disk-gone' } });
   for (const each of [session, restored]) each.dispose();
 });

@@ -1,7 +1,7 @@
 /**
  * The state of one member, and its changes of role. What messages do to it is in step.ts and the files it names.
  *
- * Fields are open to the files of this floor: they are one machine, cut by subject.
+ * Fields are open to the files of this layer: they are one machine, cut by subject.
  */
 import { assert, panic } from './assert.ts';
 import type { ResolvedConfig } from './config.ts';

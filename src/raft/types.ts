@@ -1,7 +1,7 @@
 /**
  * What is durable, and the identities and quantities that everything else is made of.
  *
- * Values here are plain (objects, arrays, numbers, strings, Uint8Array), so they cross floors and workers unchanged.
+ * Values here are plain (objects, arrays, numbers, strings, Uint8Array), so they cross layers and workers unchanged.
  * Names are etcd's raftpb names. `Term` and `Index` are plain numbers (never bigint); where the two could be swapped they
  * travel together as an `EntryId`.
  */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { isSameRun } from './run/acts.ts';
-import { memoryStorage, openDesk, shown } from './session.testkit.ts';
+import { memoryStorage, openTestSession, shown } from './session.testkit.ts';
 
 async function changedSlide(storage = memoryStorage()) {
-  const desk = await openDesk({ fragment: '#log-replication?step=70', storage });
-  const { session } = desk;
+  const testSession = await openTestSession({ fragment: '#log-replication?step=70', storage });
+  const { session } = testSession;
   const [scenario, slide] = [session.scenario(), shown(session).hash];
   session.setSlidePlace('playhead');
   await session.act({ type: 'crash', node: 2 });
@@ -14,7 +14,7 @@ async function changedSlide(storage = memoryStorage()) {
   const reload = async () => {
     await session.settled();
     session.dispose();
-    return (await openDesk({ fragment: desk.address.read(), storage })).session;
+    return (await openTestSession({ fragment: testSession.address.read(), storage })).session;
   };
   return { session, scenario, slide, crashed, reload };
 }
@@ -25,7 +25,7 @@ test('a command on a slide keeps the original and the place', async () => {
 });
 
 test('a command in the laboratory keeps no original', async () => {
-  const { session } = await openDesk({ fragment: '#log-replication?step=70' });
+  const { session } = await openTestSession({ fragment: '#log-replication?step=70' });
   await session.act({ type: 'crash', node: 2 });
   expect(session.store.getState().original).toBeNull();
 });
@@ -55,7 +55,7 @@ test('Undo after Back to the slide returns to the changed slide', async () => {
 });
 
 test('a switched rule changes a slide, and another scenario ends it', async () => {
-  const { session } = await openDesk({ fragment: '#log-replication?step=70' });
+  const { session } = await openTestSession({ fragment: '#log-replication?step=70' });
   session.setSlidePlace(60);
   await session.changeCluster((cluster) => ({ ...cluster, brokenRules: ['M04'] }));
   expect(session.store.getState().original?.step).toBe(60);

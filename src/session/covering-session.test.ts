@@ -5,7 +5,7 @@ import { fetchProgram } from '#programs';
 import { CoveringSession } from './covering-session.ts';
 import STACKED from './keep/golden/stacked-rules-1.5.0.json' with { type: 'json' };
 import { ruleSlot, saveSlot } from './keep/saved.ts';
-import { memoryStorage, shown, testBreath, testRoom } from './session.testkit.ts';
+import { memoryStorage, shown, testPool, testScheduler } from './session.testkit.ts';
 import { Session } from './session.ts';
 
 const SCREENS = [
@@ -29,7 +29,7 @@ async function openTab(entries = [{ fragment: '#calm-election?step=60', state: n
     hides.push(listener);
     return () => hides.splice(hides.indexOf(listener), 1);
   };
-  const edges = { animate: () => () => {}, onHide, breath: testBreath };
+  const edges = { animate: () => () => {}, onHide, scheduler: testScheduler };
   const cover = (address, saved) => {
     tab.cover?.session.dispose();
     tab.cover = { address, session: new CoveringSession(tab.own, { ...edges, address, slot: ruleSlot(storage, saved) }) };
@@ -57,10 +57,10 @@ async function openTab(entries = [{ fragment: '#calm-election?step=60', state: n
       tab.cover = undefined;
     };
     Object.assign(screen, { replace: guarded(history.replace), push: guarded(history.push) });
-    tab.room = testRoom();
+    tab.pool = testPool();
     tab.router = new Router(SCREENS, screen, new URLSearchParams(), (route) => Object.assign(tab, { route }));
     const slot = saveSlot({ ...storage, setItem: guarded(storage.setItem) });
-    tab.own = new Session({ ...edges, room: tab.room, address: tab.router.runAddress, slot, loadProgram: fetchProgram });
+    tab.own = new Session({ ...edges, pool: tab.pool, address: tab.router.runAddress, slot, loadProgram: fetchProgram });
     return tab.settle();
   };
   tab.go = (distance) => {
@@ -104,7 +104,7 @@ test.each([
   await tab.settle();
   expect([tab.route.covered, tab.at]).toEqual([undefined, 2]);
   const work = await tab.crash(2);
-  expect(tab.room.broughtUp).toHaveLength(5);
+  expect(tab.pool.broughtUp).toHaveLength(5);
   for (const screen of ['teach', 'lab']) await tab.visit(screen);
   expect(tab.hash()).toBe(work);
 });

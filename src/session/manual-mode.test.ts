@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { allowsCommand, printScenarioFile, readScenarioFile, runScenarioFile } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { openDesk } from './session.testkit.ts';
+import { openTestSession } from './session.testkit.ts';
 
 async function manualSession() {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=5' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=5' });
   await session.act({ type: 'manual', on: true });
   await session.act({ type: 'timeout', node: 2 });
   return session;
@@ -57,7 +57,7 @@ test('an etcd cluster refuses the mode by name', () => {
 });
 
 test('regions refuse the mode', async () => {
-  const { session } = await openDesk({ fragment: '#two-regions?step=40' });
+  const { session } = await openTestSession({ fragment: '#two-regions?step=40' });
   await session.act({ type: 'manual', on: true });
   expect(shown(session).event.note).toBe('no-manual-mode');
 });

@@ -1,7 +1,7 @@
 /** Between the page that presents and the speaker's window: a channel of this browser and origin, whose letters are checked like all others. */
 import { attemptNow } from './attempt.ts';
 
-/** What somebody in the hall can answer. */
+/** What somebody in the audience can answer. */
 interface SpeakerAnswer {
   readonly name: string;
   readonly text: string;
@@ -20,7 +20,7 @@ export interface SpeakerNews {
   readonly note: string;
   /** Empty: not known. */
   readonly next: string;
-  /** Of a lesson: what the hall is asked, or has just been; empty: nothing. */
+  /** Of a lesson: what the audience is asked, or has just been; empty: nothing. */
   readonly question: string;
   readonly answers: readonly SpeakerAnswer[];
   /** In a lecture: the number and title of the part, and its speaker notes. */

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { decodeLink, framesOfActs, presetScenario, runScenario } from '#scenario';
 import type { Command } from '#sim';
 import { sampleSize } from '#testkit/sample';
-import { type Desk, openDesk, testRoom } from './session.testkit.ts';
+import { openTestSession, type TestSession, testPool } from './session.testkit.ts';
 import type { Session } from './session.ts';
 
-type Deed = (desk: Desk) => unknown;
+type Deed = (testSession: TestSession) => unknown;
 
 const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ type: fc.constant('crash' as const), node: fc.integer({ min: 1, max: 5 }) }),
@@ -87,20 +87,20 @@ test('whatever a person does, one thing after another or all at once, the screen
   await fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(deed, fc.boolean()), { maxLength: 25 }), fc.nat({ max: 40 }), async (deeds, lossEvery) => {
       let answers = 0;
-      const room = testRoom(undefined, (_id, output) => {
+      const pool = testPool(undefined, (_id, output) => {
         answers += 1;
         return lossEvery > 20 && answers % (lossEvery * 10) === 0 ? undefined : output;
       });
-      const desk = await openDesk({ room });
-      desk.session.setSpeed(1_000_000);
+      const testSession = await openTestSession({ pool });
+      testSession.session.setSpeed(1_000_000);
       for (const [[, doIt], waits] of deeds) {
-        const done = doIt(desk);
+        const done = doIt(testSession);
         if (waits) await done;
       }
-      desk.session.pause();
-      await desk.session.settled();
-      await expectTrue(desk.session);
-      desk.session.dispose();
+      testSession.session.pause();
+      await testSession.session.settled();
+      await expectTrue(testSession.session);
+      testSession.session.dispose();
     }),
     { numRuns: sampleSize(150, 60) },
   );
@@ -118,8 +118,8 @@ function inconsistencyOf(session: Session) {
 test('no listener, and no code that runs just after one, sees a run half changed', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(deed, fc.boolean()), { maxLength: 25, size: 'max' }), async (deeds) => {
-      const desk = await openDesk({ room: testRoom() });
-      const { session } = desk;
+      const testSession = await openTestSession({ pool: testPool() });
+      const { session } = testSession;
       const faults = new Set();
       const check = () => faults.add(inconsistencyOf(session));
       session.store.subscribe(() => {
@@ -129,7 +129,7 @@ test('no listener, and no code that runs just after one, sees a run half changed
       });
       session.setSpeed(1_000_000);
       for (const [[, doIt], waits] of deeds) {
-        const done = doIt(desk);
+        const done = doIt(testSession);
         if (waits) await done;
       }
       session.pause();
@@ -142,7 +142,7 @@ test('no listener, and no code that runs just after one, sees a run half changed
 });
 
 test('running to a frame ends when a pending open has already passed it', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const target = session.store.getState().head + 1;
   void session.openPreset('minority-partition');
   await session.runTo(target);
@@ -153,7 +153,7 @@ test('running to a frame ends when a pending open has already passed it', async 
 test('undoing everything comes back to the beginning, redoing everything to the end', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(command, fc.nat({ max: 60 })), { minLength: 1, maxLength: 8 }), async (acts) => {
-      const { session } = await openDesk({ fragment: '#calm-election?step=60' });
+      const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
       const hashes = [session.frame(60).hash];
       for (const [what, back] of acts) {
         session.seek(session.store.getState().head - back);

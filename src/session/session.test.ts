@@ -4,7 +4,7 @@ import { LIMITS } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { playedPreset } from '#testkit/scenario/played-preset';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { memoryStorage, openDesk, shown, testRoom } from './session.testkit.ts';
+import { memoryStorage, openTestSession, shown, testPool } from './session.testkit.ts';
 import type { Session } from './session.ts';
 
 function leaderOf(session: Session): number {
@@ -13,7 +13,7 @@ function leaderOf(session: Session): number {
 }
 
 test('a first visit rests just before the first election', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const { cursor, head, playing, status, notice } = session.store.getState();
   expect({ cursor, head, playing, status, notice }).toEqual({ cursor: 5, head: 5, playing: false, status: 'ready', notice: null });
   expect(session.upcoming()).toMatchObject({ type: 'timer' });
@@ -21,7 +21,7 @@ test('a first visit rests just before the first election', async () => {
 });
 
 test('play lets virtual time flow at the speed asked for, and the frame shown is the last one at or before the playhead', async () => {
-  const { session, pass } = await openDesk();
+  const { session, pass } = await openTestSession();
   session.setSpeed(100_000);
   const start = session.now();
   session.play();
@@ -36,7 +36,7 @@ test('play lets virtual time flow at the speed asked for, and the frame shown is
 });
 
 test('play, however fast, makes the frames that the scenario makes', async () => {
-  const { session, pass } = await openDesk();
+  const { session, pass } = await openTestSession();
   session.setSpeed(2_000_000);
   session.play();
   await pass(500);
@@ -47,7 +47,7 @@ test('play, however fast, makes the frames that the scenario makes', async () =>
 });
 
 test('a paused session stands still', async () => {
-  const { session, pass } = await openDesk();
+  const { session, pass } = await openTestSession();
   session.play();
   await pass(200);
   session.pause();
@@ -57,7 +57,7 @@ test('a paused session stands still', async () => {
 });
 
 test('next makes one event at the live end, previous goes back without unmaking it', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.next();
   await session.next();
   expect(session.store.getState()).toMatchObject({ cursor: 7, head: 7 });
@@ -69,7 +69,7 @@ test('next makes one event at the live end, previous goes back without unmaking 
 });
 
 test('next while playing stops at the next event', async () => {
-  const { session, pass } = await openDesk();
+  const { session, pass } = await openTestSession();
   session.play();
   await pass(1_500);
   const { cursor } = session.store.getState();
@@ -78,7 +78,7 @@ test('next while playing stops at the next event', async () => {
 });
 
 test('seek stays within the frames that exist, and looks without making any', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=100' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=100' });
   session.seek(1_000);
   expect(session.store.getState()).toMatchObject({ cursor: 100, head: 100 });
   session.seek(-3);
@@ -86,7 +86,7 @@ test('seek stays within the frames that exist, and looks without making any', as
 });
 
 test('play in the past shows the known frames again and then goes on with new ones', async () => {
-  const { session, pass } = await openDesk({ fragment: '#calm-election?step=60' });
+  const { session, pass } = await openTestSession({ fragment: '#calm-election?step=60' });
   const known = session.frame(60);
   session.seek(20);
   session.setSpeed(1_000_000);
@@ -97,7 +97,7 @@ test('play in the past shows the known frames again and then goes on with new on
 });
 
 test('an act at the live end is the next frame', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=60' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
   const leader = leaderOf(session);
   await session.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: '1' } });
   expect(session.store.getState()).toMatchObject({ cursor: 61, head: 61, acts: 1, canUndo: true });
@@ -105,7 +105,7 @@ test('an act at the live end is the next frame', async () => {
 });
 
 test('an act in the past cuts the future, keeps the past as it was, and undo brings the old future back', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   const before = shown(session);
   const old = session.frame(40);
   expect(before.head).toBeGreaterThan(100);
@@ -120,7 +120,7 @@ test('an act in the past cuts the future, keeps the past as it was, and undo bri
 });
 
 test('redo does again what was undone, with everything that followed', async () => {
-  const { session, pass } = await openDesk({ fragment: '#calm-election?step=40' });
+  const { session, pass } = await openTestSession({ fragment: '#calm-election?step=40' });
   await session.act({ type: 'crash', node: 1 });
   session.play();
   session.setSpeed(500_000);
@@ -134,7 +134,7 @@ test('redo does again what was undone, with everything that followed', async () 
 });
 
 test('an act after an undo ends the other future for good', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=40' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=40' });
   await session.act({ type: 'crash', node: 1 });
   await session.undo();
   await session.act({ type: 'crash', node: 2 });
@@ -144,7 +144,7 @@ test('an act after an undo ends the other future for good', async () => {
 });
 
 test('acts asked for at once are done one after another', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=60' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
   const asked = ['1', '2', '3'].map((value) => session.act({ type: 'request', node: 1, op: { type: 'put', key: 'x', value } }));
   await Promise.all(asked);
   expect([61, 62, 63].map((number) => session.frame(number).event)).toMatchObject([
@@ -155,7 +155,7 @@ test('acts asked for at once are done one after another', async () => {
 });
 
 test('another seed is another run of the same preset, and undo goes back to the first', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=30' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=30' });
   const before = shown(session);
   await session.reseed(12_345);
   expect(session.store.getState()).toMatchObject({ seed: 12_345, name: 'leader-crash', isAtStart: true });
@@ -165,7 +165,7 @@ test('another seed is another run of the same preset, and undo goes back to the 
 });
 
 test.each(PRESETS.map(({ id }) => id))('preset %s opens at its first scene with the rest of its story ahead', async (id) => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.openPreset(id);
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
   const { cursor, head, name, acts } = session.store.getState();
@@ -176,16 +176,16 @@ test.each(PRESETS.map(({ id }) => id))('preset %s opens at its first scene with 
 });
 
 test('a region that is chosen is what is seen, goes with the link and the save, and is the first again in another scenario', async () => {
-  const { session } = await openDesk({ fragment: '#two-regions?step=60&region=1' });
+  const { session } = await openTestSession({ fragment: '#two-regions?step=60&region=1' });
   const leader = (of: typeof session) => of.frame(60).nodes.find(({ state }) => state === 'StateLeader')?.id;
   expect([leader(session), session.setup().regions.length]).toEqual([1, 1]);
   session.chooseRegion(2);
   expect(leader(session)).toBe(3);
-  const told = session.store.getState().telling.moment;
+  const told = session.store.getState().narration.moment;
   expect(session.frame(told?.frame ?? 0).event.type).not.toBe('elsewhere');
   const link = await session.share();
   expect(link).toBe('#two-regions?step=60&region=2');
-  const { session: other } = await openDesk({ fragment: link });
+  const { session: other } = await openTestSession({ fragment: link });
   expect([other.store.getState().region, leader(other)]).toEqual([2, 3]);
   session.chooseRegion(9);
   expect(session.store.getState().chosenRegion).toBeNull();
@@ -195,7 +195,7 @@ test('a region that is chosen is what is seen, goes with the link and the save, 
 });
 
 test('stepping follows a split into the new region’s election, and back through the same steps', async () => {
-  const { session } = await openDesk({ fragment: '#region-split?step=90' });
+  const { session } = await openTestSession({ fragment: '#region-split?step=90' });
   const place = () => [session.store.getState().cursor, session.store.getState().region];
   const visited = [];
   while (session.keyEvents().at(place()[0])?.kind !== 'win' && visited.length < 30) {
@@ -204,7 +204,7 @@ test('stepping follows a split into the new region’s election, and back throug
   }
   expect(place()[1]).toBe(3);
   expect(await session.share()).toBe(`#region-split?step=${place()[0]}`);
-  expect((await openDesk({ fragment: await session.share() })).session.store.getState().region).toBe(3);
+  expect((await openTestSession({ fragment: await session.share() })).session.store.getState().region).toBe(3);
   for (const earlier of visited.reverse()) {
     await session.stepToKeyEvent(-1);
     expect(place()).toEqual(earlier);
@@ -212,13 +212,13 @@ test('stepping follows a split into the new region’s election, and back throug
 });
 
 test('the region of a link stays while stepping, even if it is the first', async () => {
-  const { session } = await openDesk({ fragment: '#region-split?step=108&region=1' });
+  const { session } = await openTestSession({ fragment: '#region-split?step=108&region=1' });
   await session.stepToKeyEvent(1);
   expect(await session.share()).toBe('#region-split?step=136&region=1');
 });
 
 test('all messages of a packet are dropped in one act, whichever region is seen, and undo brings all of them back', async () => {
-  const { session } = await openDesk({ fragment: '#two-regions?step=60' });
+  const { session } = await openTestSession({ fragment: '#two-regions?step=60' });
   const flights = () => (session.frame(session.store.getState().cursor).regions ?? []).map((region) => region.flights.at(-1));
   while (flights().some((flight) => flight?.status !== 'flying')) await session.next();
   const { cursor, acts } = session.store.getState();
@@ -232,7 +232,7 @@ test('all messages of a packet are dropped in one act, whichever region is seen,
 });
 
 test('a shared link opens at the same frame with the same hash', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=120' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=120' });
   await session.act({
     type: 'partition',
     groups: [
@@ -242,24 +242,24 @@ test('a shared link opens at the same frame with the same hash', async () => {
   });
   for (let i = 0; i < 30; i += 1) await session.next();
   const link = await session.share();
-  const other = await openDesk({ fragment: link });
+  const other = await openTestSession({ fragment: link });
   expect(link).toMatch(/^#v1\//);
   expect(shown(other.session)).toEqual(shown(session));
 });
 
 test('an unmodified preset is shared by its name', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?seed=7&step=30' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?seed=7&step=30' });
   session.seek(12);
   expect(await session.share()).toBe('#leader-crash?seed=7&step=12');
 });
 
 test('a bad link opens the calm election and says so', async () => {
-  const { session } = await openDesk({ fragment: '#no-such-scenario' });
+  const { session } = await openTestSession({ fragment: '#no-such-scenario' });
   expect(session.store.getState()).toMatchObject({ name: 'calm-election', notice: { code: 'link.unknown-preset' }, status: 'ready' });
 });
 
 test('a bad link put into the address of a running session changes nothing', async () => {
-  const { session, address } = await openDesk({ fragment: '#leader-crash?step=30' });
+  const { session, address } = await openTestSession({ fragment: '#leader-crash?step=30' });
   const before = shown(session);
   address.visit('#v9/whatever');
   await session.settled();
@@ -269,7 +269,7 @@ test('a bad link put into the address of a running session changes nothing', asy
 });
 
 test('going back in the browser comes back to the run that was open before, at its position', async () => {
-  const { session, address } = await openDesk({ fragment: '#leader-crash?step=30' });
+  const { session, address } = await openTestSession({ fragment: '#leader-crash?step=30' });
   session.seek(21);
   await session.openPreset('split-vote');
   await session.settled();
@@ -287,7 +287,7 @@ test('going back in the browser comes back to the run that was open before, at i
 });
 
 test.each([0, 2])('going back to the run just left undoes its replacement, which has %i commands', async (count) => {
-  const { session, address } = await openDesk({ fragment: '#calm-election?step=80' });
+  const { session, address } = await openTestSession({ fragment: '#calm-election?step=80' });
   await session.act({ type: 'crash', node: 1 });
   await session.settled();
   const { runId } = session.store.getState();
@@ -302,7 +302,7 @@ test.each([0, 2])('going back to the run just left undoes its replacement, which
 });
 
 test('a good link put into the address opens', async () => {
-  const { session, address } = await openDesk();
+  const { session, address } = await openTestSession();
   address.visit('#split-vote?step=20');
   await session.settled();
   expect(session.store.getState()).toMatchObject({ name: 'split-vote', cursor: 20 });
@@ -310,7 +310,7 @@ test('a good link put into the address opens', async () => {
 
 test('a reload comes back to the same frame, the same head and the same moment', async () => {
   const storage = memoryStorage();
-  const first = await openDesk({ storage });
+  const first = await openTestSession({ storage });
   first.session.setSpeed(300_000);
   first.session.play();
   await first.pass(800);
@@ -321,7 +321,7 @@ test('a reload comes back to the same frame, the same head and the same moment',
   await first.session.settled();
   first.hide();
 
-  const second = await openDesk({ storage, fragment: first.address.read() });
+  const second = await openTestSession({ storage, fragment: first.address.read() });
   expect(shown(second.session)).toEqual(shown(first.session));
   expect(second.session.now()).toBe(first.session.now());
   expect(second.session.store.getState()).toMatchObject({ speed: 300_000, acts: 1, playing: false });
@@ -329,21 +329,21 @@ test('a reload comes back to the same frame, the same head and the same moment',
 
 test('another link in the address wins over what was saved', async () => {
   const storage = memoryStorage();
-  const first = await openDesk({ storage, fragment: '#leader-crash?step=30' });
+  const first = await openTestSession({ storage, fragment: '#leader-crash?step=30' });
   first.hide();
-  const second = await openDesk({ storage, fragment: '#split-vote?step=9' });
+  const second = await openTestSession({ storage, fragment: '#split-vote?step=9' });
   expect(second.session.store.getState()).toMatchObject({ name: 'split-vote', cursor: 9 });
 });
 
 test('a save that makes no sense is not used', async () => {
   const storage = memoryStorage();
   storage.setItem('flotilla/session', '{"version":1,"link":7}');
-  const { session } = await openDesk({ storage });
+  const { session } = await openTestSession({ storage });
   expect(session.store.getState()).toMatchObject({ name: 'calm-election', cursor: 5, notice: null });
 });
 
 test('the address follows at a pause', async () => {
-  const { session, address, pass } = await openDesk();
+  const { session, address, pass } = await openTestSession();
   session.play();
   await pass(1_500);
   session.pause();
@@ -351,7 +351,7 @@ test('the address follows at a pause', async () => {
 });
 
 test('a loss of availability stops play with a notice about liveness', async () => {
-  const { session, pass } = await openDesk({ fragment: '#deaf-leader?step=49' });
+  const { session, pass } = await openTestSession({ fragment: '#deaf-leader?step=49' });
   session.setSpeed(1_000_000);
   session.play();
   await pass(2_000);
@@ -359,8 +359,8 @@ test('a loss of availability stops play with a notice about liveness', async () 
 });
 
 test('a broken property stops play at the frame that breaks it', async () => {
-  const room = testRoom(undefined, (_id, output) => ({ ...output, node: { ...output.node, state: 'StateLeader' } }));
-  const { session, pass } = await openDesk({ room });
+  const pool = testPool(undefined, (_id, output) => ({ ...output, node: { ...output.node, state: 'StateLeader' } }));
+  const { session, pass } = await openTestSession({ pool });
   session.setSpeed(1_000_000);
   session.play();
   await pass(2_000);
@@ -371,34 +371,34 @@ test('a broken property stops play at the frame that breaks it', async () => {
 });
 
 test('looking at a link starts no machine; the first act does, and nothing changes by it', async () => {
-  const room = testRoom();
-  const { session } = await openDesk({ room, fragment: '#leader-crash?step=150' });
+  const pool = testPool();
+  const { session } = await openTestSession({ pool, fragment: '#leader-crash?step=150' });
   session.seek(20);
   session.seek(150);
-  expect(room.broughtUp).toEqual([]);
+  expect(pool.broughtUp).toEqual([]);
   expect(session.store.getState().storage).toBe('memory');
 
   await session.act({ type: 'heal-all' });
   for (let i = 0; i < 60; i += 1) await session.next();
-  expect(room.broughtUp).toEqual([1, 2, 3, 4, 5]);
+  expect(pool.broughtUp).toEqual([1, 2, 3, 4, 5]);
   expect(session.store.getState().storage).toBe('indexeddb');
 
-  const alone = await openDesk({ fragment: await session.share() });
+  const alone = await openTestSession({ fragment: await session.share() });
   expect(shown(alone.session)).toEqual(shown(session));
 });
 
 test('a machine that is lost is made again, and the run goes on as if nothing had happened', async () => {
   let answers = 0;
-  const room = testRoom(undefined, (_id, output) => {
+  const pool = testPool(undefined, (_id, output) => {
     answers += 1;
     return answers === 30 ? undefined : output;
   });
-  const { session } = await openDesk({ room });
+  const { session } = await openTestSession({ pool });
   for (let i = 0; i < 60; i += 1) await session.next();
   const { head } = session.store.getState();
   const run = runScenario(presetScenario('calm-election', undefined) as never, head);
   expect(answers).toBeGreaterThan(50);
-  expect(room.broughtUp).toHaveLength(10);
+  expect(pool.broughtUp).toHaveLength(10);
   expect(session.frame(head).hash).toBe(run.last.hash);
   expect(session.store.getState().notice).toMatchObject({ code: 'machine-lost' });
 });
@@ -407,7 +407,7 @@ test.each([
   ['no-workers', undefined],
   ['workers-failed', 'machine-silent'],
 ] as const)('where no workers run, machines stay in this process and the run goes on: %s', async (code, trouble) => {
-  const { session, pass } = await openDesk({ room: { ...testRoom(), bringUp: async () => undefined, trouble: () => trouble } });
+  const { session, pass } = await openTestSession({ pool: { ...testPool(), bringUp: async () => undefined, trouble: () => trouble } });
   session.setSpeed(1_000_000);
   session.play();
   await pass(500);
@@ -419,24 +419,24 @@ test.each([
 
 test('after a reload the disks are compared with what the frames say is durable', async () => {
   const storage = memoryStorage();
-  const room = testRoom();
-  const first = await openDesk({ storage, room, fragment: '#leader-crash?step=150' });
+  const pool = testPool();
+  const first = await openTestSession({ storage, pool, fragment: '#leader-crash?step=150' });
   await first.session.act({ type: 'crash', node: 2 });
   await first.session.settled();
   first.hide();
   const fragment = first.address.read();
   for (let i = 0; i < 20; i += 1) await first.session.next();
 
-  const same = await openDesk({ storage, room: testRoom(new Map(room.disks)), fragment });
+  const same = await openTestSession({ storage, pool: testPool(new Map(pool.disks)), fragment });
   expect(same.session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb', cursor: 151 });
 
-  const wiped = await openDesk({ storage, room: testRoom(new Map([...room.disks, [3, { files: [] }]])), fragment });
+  const wiped = await openTestSession({ storage, pool: testPool(new Map([...pool.disks, [3, { files: [] }]])), fragment });
   expect(wiped.session.store.getState()).toMatchObject({ notice: { code: 'disk-gone', detail: '3' }, cursor: 151 });
   expect(shown(wiped.session)).toEqual(shown(same.session));
 });
 
 test('a cluster without a running machine becomes quiet, and play stops', async () => {
-  const { session, pass } = await openDesk();
+  const { session, pass } = await openTestSession();
   for (const node of [1, 2, 3, 4, 5]) await session.act({ type: 'crash', node });
   session.play();
   await pass(200);
@@ -458,7 +458,7 @@ async function withLimit(name: 'frames' | 'keptBytes' | 'flights', limit: number
 }
 
 test('at the limit of acts or of frames nothing more is done, and a notice says which', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const acts = Array.from({ length: LIMITS.acts }, (_, i) => ({ after: 10 + i, command: { type: 'heal-all' } as const }));
   const full = { ...(presetScenario('calm-election', undefined) as Scenario), acts };
   await session.openLink(await encodeLink({ scenario: full, step: undefined }, presetScenario));
@@ -489,7 +489,7 @@ test.each([
     const fragment = await encodeLink({ scenario: { ...presetScenario('calm-election'), acts }, step: 1_501 }, presetScenario);
     await withLimit(name, limit, async () => {
       const storage = memoryStorage();
-      const tab = await openDesk({ storage, fragment });
+      const tab = await openTestSession({ storage, fragment });
       const { head, notice } = tab.session.store.getState();
       expect({ code: notice?.code, endsBetweenCommands: head > 81 && head < 1_500 }).toEqual({ code, endsBetweenCommands: true });
       tab.session.dismissNotice();
@@ -498,7 +498,7 @@ test.each([
       tab.session.seek(90);
       await tab.session.settled();
       tab.hide();
-      const reloaded = await openDesk({ storage, fragment: tab.address.read() });
+      const reloaded = await openTestSession({ storage, fragment: tab.address.read() });
       for (const { session } of [tab, reloaded])
         expect(decodeLink(await session.share(), presetScenario).value.scenario.acts).toEqual(acts);
       reloaded.session.seek(100);
@@ -512,7 +512,7 @@ test.each([
 
 test('a run whose frames keep as much as a browser can hold ends there, and a notice says so', async () => {
   await withLimit('keptBytes', 400_000, async () => {
-    const { session } = await openDesk({ fragment: '#calm-election?step=5000' });
+    const { session } = await openTestSession({ fragment: '#calm-election?step=5000' });
     const { head, notice } = session.store.getState();
     expect({ notice, isShorter: head > 100 && head < 5_000 }).toEqual({ notice: { code: 'limit-kept', detail: '' }, isShorter: true });
     session.dismissNotice();
@@ -525,7 +525,7 @@ test('a run whose frames keep as much as a browser can hold ends there, and a no
 });
 
 test('next in a quiet world says that nothing will happen', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   for (const node of [1, 2, 3, 4, 5]) await session.act({ type: 'crash', node });
   await session.next();
   expect(session.store.getState()).toMatchObject({ cursor: 10, notice: { code: 'quiet' } });
@@ -533,7 +533,7 @@ test('next in a quiet world says that nothing will happen', async () => {
 
 test('a link without a step whose commands begin before the nodes start opens when all of them have', async () => {
   const scenario = { ...presetScenario('split-vote', undefined), name: 'Not a preset' };
-  const { session } = await openDesk({ fragment: await encodeLink({ scenario, step: undefined }, presetScenario) });
+  const { session } = await openTestSession({ fragment: await encodeLink({ scenario, step: undefined }, presetScenario) });
   const frame = session.frame(session.store.getState().cursor);
   expect(frame.nodes.map(({ incarnation }) => incarnation)).toEqual([1, 1, 1, 1]);
   expect(frame.nodes.every(({ term }) => term === 0)).toBe(true);

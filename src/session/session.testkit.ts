@@ -11,9 +11,9 @@ import { Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
 import type { Screens } from './state/screens.ts';
 import type { Lease } from './workers/lease.ts';
-import type { DiskFiles, MachineRoom } from './workers/machines.ts';
+import type { DiskFiles, NodePool } from './workers/machines.ts';
 
-export interface Desk {
+export interface TestSession {
   readonly session: Session;
   readonly address: ReturnType<typeof memoryAddress>;
   /** Lets that much real time pass in animation frames of 16 ms, each after the work of the one before. */
@@ -24,7 +24,7 @@ export interface Desk {
   readonly hide: () => void;
 }
 
-export const testBreath: Scheduler = { millis: () => performance.now(), pause: () => new Promise((resolve) => setTimeout(resolve, 0)) };
+export const testScheduler: Scheduler = { millis: () => performance.now(), pause: () => new Promise((resolve) => setTimeout(resolve, 0)) };
 
 /** Obeys the Storage contract where the session uses it. */
 export function memoryStorage(): RunStore {
@@ -41,43 +41,43 @@ export function memoryStorage(): RunStore {
 }
 
 /** A machine so slow that every event takes long. */
-export function slowBreath(): Scheduler {
+export function slowScheduler(): Scheduler {
   let now = 0;
   return {
     millis: () => {
       now += 600;
       return now;
     },
-    pause: testBreath.pause,
+    pause: testScheduler.pause,
   };
 }
 
-interface DeskOptions {
+interface TestSessionOptions {
   readonly fragment?: string;
   readonly isNewVisit?: boolean;
   readonly storage?: RunStore;
-  readonly room?: MachineRoom;
-  readonly breath?: Scheduler;
+  readonly pool?: NodePool;
+  readonly scheduler?: Scheduler;
   readonly screens?: Screens;
   /** With a lease, the session shares its save with the other tabs of that lease. */
   readonly lease?: Lease;
   readonly loadProgram?: ProgramLoader;
 }
 
-export async function openDesk(options: DeskOptions = {}): Promise<Desk> {
-  const desk = beginDesk(options);
-  await desk.session.settled();
-  return desk;
+export async function openTestSession(options: TestSessionOptions = {}): Promise<TestSession> {
+  const testSession = beginTestSession(options);
+  await testSession.session.settled();
+  return testSession;
 }
 
 /** The first run may still be opening. */
-export function beginDesk(options: DeskOptions): Desk {
+export function beginTestSession(options: TestSessionOptions): TestSession {
   const address = memoryAddress(options.fragment ?? '');
   const slot = saveSlot(options.storage ?? memoryStorage());
   let tick: (realMillis: number) => void = () => {};
   let hide: () => void = () => {};
   const session = new Session({
-    room: options.room,
+    pool: options.pool,
     animate: (callback) => {
       tick = callback;
       return () => {
@@ -88,7 +88,7 @@ export function beginDesk(options: DeskOptions): Desk {
       hide = listener;
       return () => {};
     },
-    breath: options.breath ?? testBreath,
+    scheduler: options.scheduler ?? testScheduler,
     address,
     screens: options.screens,
     isNewVisit: options.isNewVisit,
@@ -116,18 +116,18 @@ export function shown(session: Session): {
   return { cursor, head, hash: session.frame(cursor).hash, headHash: session.frame(head).hash };
 }
 
-export interface TestRoom extends MachineRoom {
-  /** What the machines' disks hold; a room given the same disks is the same place after a reload. */
+export interface TestPool extends NodePool {
+  /** What the machines' disks hold; a pool given the same disks is the same place after a reload. */
   readonly disks: Map<NodeId, DiskFiles>;
   /** Every machine brought up so far, in order. */
   readonly broughtUp: NodeId[];
 }
 
-/** A room in this process. `answer` may change what a machine says, or lose the machine (undefined). */
-export function testRoom(
+/** A pool in this process. `answer` may change what a machine says, or lose the machine (undefined). */
+export function testPool(
   disks: Map<NodeId, DiskFiles> = new Map(),
   answer: (id: NodeId, output: NodeOutput) => NodeOutput | undefined = (_id, output) => output,
-): TestRoom {
+): TestPool {
   const broughtUp: NodeId[] = [];
   return {
     disks,
@@ -167,9 +167,9 @@ export async function stepOnWorkers(session: Session, events: number): Promise<v
 }
 
 /** Moves the nodes that still run in the page to workers. */
-export async function handOverAll({ hosts }: SimulatedRun, room: MachineRoom): Promise<void> {
+export async function handOverAll({ hosts }: SimulatedRun, pool: NodePool): Promise<void> {
   for (let id = hosts.nextLocal(); id !== undefined; id = hosts.nextLocal()) {
-    if ((await hosts.handOver(id, room)) !== 'done') throw new Error(`Node ${id} got no worker.`);
+    if ((await hosts.handOver(id, pool)) !== 'done') throw new Error(`Node ${id} got no worker.`);
   }
 }
 

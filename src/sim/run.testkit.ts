@@ -1,4 +1,4 @@
-/** Real runs for the tests of this floor. */
+/** Real runs for the tests of this layer. */
 import type { ClusterSetup, Frame } from '#sim';
 import { DEFAULT_SETUP, LIMITS, LocalRun, leaderOf } from '#sim';
 

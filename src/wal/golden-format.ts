@@ -12,7 +12,7 @@ export interface GoldenDirectory {
   readonly expected: GoldenExpectation;
 }
 
-/** Hexadecimal SHA-256; handed in, because the pure floors have none. */
+/** Hexadecimal SHA-256; handed in, because the pure layers have none. */
 export type Sha256 = (bytes: Uint8Array) => string;
 
 interface GoldenConfState {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLink, runScenario, type Scenario } from '#scenario';
 import { leaderOf } from '#sim';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { Host } from './core/adapter/host.ts';
 import { cachedProgram } from './core/answer-cache.ts';
 import { OWN_CLUSTER } from './core/check/check.ts';
@@ -28,13 +28,15 @@ async function openLive(step = 30) {
     hosts.clear();
     channel.generation += 1;
   };
-  const desk = await openDesk();
-  await desk.session.openProgram(START, step, cachedProgram({ ask, generation: () => channel.generation }), 7);
+  const testSession = await openTestSession();
+  await testSession.session.openProgram(START, step, cachedProgram({ ask, generation: () => channel.generation }), 7);
   const expectNativeFrames = (): void => {
-    const { head } = desk.session.store.getState();
-    expect(desk.session.frame(head).hash).toBe(runScenario(desk.session.scenario(), head, { program: native(REFERENCE) }).last.hash);
+    const { head } = testSession.session.store.getState();
+    expect(testSession.session.frame(head).hash).toBe(
+      runScenario(testSession.session.scenario(), head, { program: native(REFERENCE) }).last.hash,
+    );
   };
-  return { ...desk, channel, loseWorker, expectNativeFrames };
+  return { ...testSession, channel, loseWorker, expectNativeFrames };
 }
 
 describe('a running program', () => {
@@ -61,7 +63,7 @@ describe('a running program', () => {
 
   test('plays at auto speed', async () => {
     const { session, pass, expectNativeFrames } = await openLive(3);
-    session.setPlay({ byMeaning: true });
+    session.setPlay({ isAutoSpeed: true });
     session.play();
     await pass(15_000);
     session.pause();
@@ -80,7 +82,7 @@ describe('a running program', () => {
       expect(decodeLink(fragment, () => undefined)).toMatchObject({
         value: { scenario: { cluster: { code: { recording: { frames: 45 } } } } },
       });
-      expect((await openDesk({ fragment })).session.frame(45).hash).toBe(session.frame(45).hash);
+      expect((await openTestSession({ fragment })).session.frame(45).hash).toBe(session.frame(45).hash);
     }
   });
 });
@@ -89,7 +91,7 @@ describe('a recorded link of version 1', () => {
   const [fragment = ''] = GOLDEN.trim().split('\n');
 
   test.each(['act', 'fork', 'reseed'] as const)('refuses to %s', async (change) => {
-    const { session } = await openDesk({ fragment });
+    const { session } = await openTestSession({ fragment });
     const before = session.scenario();
     session.seek(5);
     await (change === 'act' ? session.act({ type: 'crash', node: 1 }) : session[change](2));

@@ -1,3 +1,3 @@
-/** What a hall votes with: a card for each choice of a question, in their order. */
+/** What an audience votes with: a card for each choice of a question, in their order. */
 export const CARDS = ['A', 'B', 'C', 'D'] as const;
 export type Card = (typeof CARDS)[number];

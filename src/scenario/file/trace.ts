@@ -13,8 +13,8 @@ export const TRACE_LIMIT = 24_000_000;
 /** It stands at the beginning of each. */
 export const TRACE_FORMAT = 'flotilla-trace';
 const VERSION = 1;
-/** Frames between two breaths of who verifies a trace in pieces. */
-const PIECE = 250;
+/** `verifyTrace` yields after this many frames, so that its caller can let the page draw. */
+const FRAMES_PER_YIELD = 250;
 
 /** What a trace says of a frame. `hash`: 14 hexadecimal digits; of this frame and all before it. */
 interface TraceFrame {
@@ -91,7 +91,7 @@ export function* verifyTrace({ scenario, frames }: Trace, { program }: RunOption
     if (field !== undefined) {
       return { same: number, difference: { frame: number, field, found: `${claimed[field]}`, made: `${made[field]}` } };
     }
-    if (number % PIECE === 0) yield number;
+    if (number % FRAMES_PER_YIELD === 0) yield number;
   }
   return { same: frames.length, difference: undefined };
 }

@@ -1,12 +1,12 @@
 /** A preset whose head, run and scenes the build has computed. Its link needs neither the reader of scenario files nor their player. */
 import { assert } from '#raft';
 import type { FrameNumber } from '#sim';
-import type { Said } from '../file/read.ts';
+import type { Translation } from '../file/read.ts';
 import type { Scenario } from '../scenario.ts';
 import { PlayablePreset, type PresetBeats, type PresetHead } from './playable-preset.ts';
 
 interface BuiltData extends PresetBeats {
-  readonly head: Omit<PresetHead, 'zh'> & { readonly zh: readonly (readonly [string, Said])[] };
+  readonly head: Omit<PresetHead, 'zh'> & { readonly zh: readonly (readonly [string, Translation])[] };
 }
 
 /** Returns the JSON from which a `BuiltPreset` is made. */

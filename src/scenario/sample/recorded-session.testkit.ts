@@ -90,7 +90,7 @@ class Person {
     if (dice < 13 && down.length > 0) return { type: 'restart', node: this.#pick(down) };
     const flight = frame.flights.length > 0 ? this.#pick(frame.flights) : undefined;
     if (dice < 16 && flight !== undefined) return this.#toMessage(flight);
-    return dice < 18 ? this.#partition(frame.nodes.map(({ id }) => id)) : this.#weather(up.length > 0 ? up : down);
+    return dice < 18 ? this.#partition(frame.nodes.map(({ id }) => id)) : this.#randomFault(up.length > 0 ? up : down);
   }
 
   #ask(node: NodeId): Command {
@@ -109,7 +109,7 @@ class Person {
     return { type: 'partition', groups: [ids.slice(0, cut), ids.slice(cut)] };
   }
 
-  #weather(ids: readonly NodeId[]): Command {
+  #randomFault(ids: readonly NodeId[]): Command {
     const [from, to] = [this.#pick(ids), this.#pick(ids)];
     return this.#pick<Command>([
       { type: 'pause', node: from },

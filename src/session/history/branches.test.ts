@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { memoryStorage, openDesk, shown } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, shown } from '../session.testkit.ts';
 
 test('acting in the past keeps the old future as a branch: where it parted, what was done there, how long it is', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   const old = shown(session);
   expect(session.branches()).toEqual([]);
   await session.act({ type: 'crash', node: 1 });
@@ -13,7 +13,7 @@ test('acting in the past keeps the old future as a branch: where it parted, what
 });
 
 test('acts at the live end, play and seeking make no branch', async () => {
-  const { session, pass } = await openDesk({ fragment: '#calm-election?step=40' });
+  const { session, pass } = await openTestSession({ fragment: '#calm-election?step=40' });
   await session.act({ type: 'crash', node: 1 });
   session.play();
   session.setSpeed(500_000);
@@ -25,7 +25,7 @@ test('acts at the live end, play and seeking make no branch', async () => {
 });
 
 test('switching shows the branch as it was left, keeps the present run as a branch, and undo comes back', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   const old = shown(session);
   await session.act({ type: 'crash', node: 1 });
   for (let i = 0; i < 20; i += 1) await session.next();
@@ -42,7 +42,7 @@ test('switching shows the branch as it was left, keeps the present run as a bran
 });
 
 test('what was undone stays a branch when something else is done', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=40' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=40' });
   for (const node of [1, 2, 3]) {
     await session.act({ type: 'crash', node });
     await session.undo();
@@ -55,7 +55,7 @@ test('what was undone stays a branch when something else is done', async () => {
 });
 
 test('a branch of another run is none, until that run is open again', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   await session.act({ type: 'crash', node: 1 });
   await session.openPreset('split-vote');
   expect(session.branches()).toEqual([]);
@@ -64,7 +64,7 @@ test('a branch of another run is none, until that run is open again', async () =
 });
 
 test('the frames of a branch and of this run are the same up to where they part', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   const old = shown(session);
   await session.act({ type: 'crash', node: 1 });
   const here = shown(session);
@@ -78,11 +78,11 @@ test('the frames of a branch and of this run are the same up to where they part'
 
 test('branches are kept over a reload', async () => {
   const storage = memoryStorage();
-  const first = await openDesk({ storage, fragment: '#leader-crash?step=40' });
+  const first = await openTestSession({ storage, fragment: '#leader-crash?step=40' });
   await first.session.act({ type: 'crash', node: 1 });
   await first.session.settled();
   first.hide();
-  const second = await openDesk({ storage, fragment: first.address.read() });
+  const second = await openTestSession({ storage, fragment: first.address.read() });
   const plain = (branches: ReturnType<typeof second.session.branches>) =>
     branches.map(({ parted, length, revision }) => ({ parted, length, acts: revision.scenario.acts }));
   expect(plain(second.session.branches())).toEqual(plain(first.session.branches()));
@@ -90,7 +90,7 @@ test('branches are kept over a reload', async () => {
 });
 
 test('the list is the same object until a branch is made', async () => {
-  const { session, pass } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session, pass } = await openTestSession({ fragment: '#leader-crash?step=40' });
   await session.act({ type: 'crash', node: 1 });
   const before = session.branches();
   session.play();
@@ -99,7 +99,7 @@ test('the list is the same object until a branch is made', async () => {
 });
 
 test('a fork leaves out what was done after the step shown: the old future stays as a branch, and undo brings it back', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   session.seek(session.store.getState().head);
   await session.fork();
   expect(session.store.getState().notice?.code).toBe('nothing-to-fork');
@@ -119,7 +119,7 @@ test('a fork leaves out what was done after the step shown: the old future stays
 });
 
 test('a command counts the later commands that it replaces, for as long as Undo would restore them', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   const later = session.scenario().acts.filter(({ after }) => after >= 40).length;
   const crash = (node: number) => () => session.act({ type: 'crash', node });
   const counts: number[] = [];
@@ -132,7 +132,7 @@ test('a command counts the later commands that it replaces, for as long as Undo 
 });
 
 test('a replaced command is kept with its frames, also after Undo and Redo', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=60' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
   await session.act({ type: 'crash', node: 1 });
   session.seek(50);
   await session.act({ type: 'crash', node: 2 });
@@ -148,7 +148,7 @@ const actsOf = (session) => session.branches().map(({ revision }) => revision.sc
 
 test('a reload brings back every listed branch, and the next command keeps them', async () => {
   const storage = memoryStorage();
-  const { session, hide, address } = await openDesk({ storage, fragment: '#calm-election?step=80' });
+  const { session, hide, address } = await openTestSession({ storage, fragment: '#calm-election?step=80' });
   for (let write = 0; write < 30; write += 1) {
     await session.act({ type: 'request', node: 1, op: { type: 'put', key: 'x', value: `${write}` } });
     if (write % 2 === 0) await session.undo();
@@ -157,7 +157,7 @@ test('a reload brings back every listed branch, and the next command keeps them'
   await session.act({ type: 'crash', node: 1 });
   await session.settled();
   hide();
-  const reloaded = (await openDesk({ storage, fragment: address.read() })).session;
+  const reloaded = (await openTestSession({ storage, fragment: address.read() })).session;
   const listed = actsOf(session);
   expect(listed.length).toBeGreaterThanOrEqual(30);
   expect(actsOf(reloaded)).toEqual(listed);
@@ -166,7 +166,7 @@ test('a reload brings back every listed branch, and the next command keeps them'
 });
 
 test('a branch outlasts the undo step that it was', async () => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40' });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40' });
   await session.act({ type: 'crash', node: 1 });
   const listed = actsOf(session);
   for (let command = 0; command < 210; command += 1) await session.act({ type: 'heal-all' });
@@ -174,7 +174,7 @@ test('a branch outlasts the undo step that it was', async () => {
 });
 
 test('a branch among several undone steps stays when something else is done', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=80' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=80' });
   await session.act({ type: 'crash', node: 1 });
   session.seek(80);
   await session.act({ type: 'crash', node: 2 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Desk, memoryStorage, openDesk } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, type TestSession } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 
 const EARLY = { frame: 40, name: 'Early', note: 'Before the change.' };
@@ -7,17 +7,17 @@ const LATE = { frame: 90, name: 'Late', note: 'Beyond the steps that have been p
 const namesIn = (session: Session): string[] => session.bookmarks.list().map(({ name }) => name);
 
 /** Opens a run with two scenes, and gives a command between them. */
-async function changedRun(storage = memoryStorage()): Promise<Desk> {
-  const desk = await openDesk({ fragment: '#calm-election?step=58', storage });
-  desk.session.bookmarks.replace([EARLY, LATE]);
-  await desk.session.act({ type: 'crash', node: 1 });
-  return desk;
+async function changedRun(storage = memoryStorage()): Promise<TestSession> {
+  const testSession = await openTestSession({ fragment: '#calm-election?step=58', storage });
+  testSession.session.bookmarks.replace([EARLY, LATE]);
+  await testSession.session.act({ type: 'crash', node: 1 });
+  return testSession;
 }
 
 test('a changed run and its link have only the scenes before the change', async () => {
   const { session } = await changedRun();
   expect(session.bookmarks.list()).toEqual([EARLY]);
-  const receiver = await openDesk({ fragment: await session.share() });
+  const receiver = await openTestSession({ fragment: await session.share() });
   expect(receiver.session.bookmarks.list()).toEqual([EARLY]);
 });
 
@@ -40,7 +40,7 @@ test('the branch has the later scenes, also after many other branches and a relo
   }
   await session.settled();
   session.dispose();
-  const reloaded = (await openDesk({ fragment: address.read(), storage })).session;
+  const reloaded = (await openTestSession({ fragment: address.read(), storage })).session;
   expect(namesIn(reloaded)).toEqual(['Early']);
   await reloaded.switchTo(reloaded.branches().at(-1));
   expect(reloaded.bookmarks.list()).toEqual([EARLY, LATE]);

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { delay } from '../idle.ts';
 import { NotFetched } from '../not-fetched.ts';
-import { openDesk } from '../session.testkit.ts';
+import { openTestSession } from '../session.testkit.ts';
 import { memoryAddress } from './address.ts';
 import { Keeper } from './keeper.ts';
 
@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 
 test('where a run stands is in the address soon, though the page never says goodbye', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const { session, address } = await openDesk({ breath: { millis: () => 0, pause: () => Promise.resolve() } });
+  const { session, address } = await openTestSession({ scheduler: { millis: () => 0, pause: () => Promise.resolve() } });
   for (let i = 0; i < 3; i += 1) await session.next();
   const { cursor } = session.store.getState();
   expect(address.read()).not.toContain(`step=${cursor}`);

@@ -11,7 +11,7 @@ import {
   type Scenario,
 } from '#scenario';
 import type { Command } from '#sim';
-import { type Desk, memoryStorage, openDesk, shown } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, shown, type TestSession } from '../session.testkit.ts';
 import { decodeEnd, decodePlace, encodeEnds, encodePlace, keepRun, type RunStore } from './kept-runs.ts';
 
 const decode = (link, limits) => decodeLink(link, presetScenario, limits);
@@ -68,14 +68,14 @@ test('the newest four are kept', () => {
 });
 
 /** Takes so many characters, like a browser's storage. */
-function smallStorage(room: number): RunStore {
+function smallStorage(pool: number): RunStore {
   const values = new Map<string, string>();
   return {
     getItem: (key) => values.get(key) ?? null,
     removeItem: (key) => void values.delete(key),
     setItem: (key, value) => {
       const others = [...values].reduce((sum, [each, text]) => sum + (each === key ? 0 : each.length + text.length), 0);
-      if (others + key.length + value.length > room) throw new DOMException('full', 'QuotaExceededError');
+      if (others + key.length + value.length > pool) throw new DOMException('full', 'QuotaExceededError');
       values.set(key, value);
     },
   };
@@ -107,12 +107,12 @@ test('of other futures as many are kept as there is room for, in their order', a
   expect(ends.map((end) => decodeEnd(end, decode)).map((end) => end.ok && end.value.scenario.name)).toEqual(['long', 'calm-election']);
 });
 
-async function onLongRun(storage: RunStore): Promise<Desk> {
-  const desk = await openDesk({ storage, fragment: '#leader-crash?step=30' });
-  await desk.session.openScenario(longRun(), 1_300);
-  desk.session.seek(1_250);
-  await desk.session.settled();
-  return desk;
+async function onLongRun(storage: RunStore): Promise<TestSession> {
+  const testSession = await openTestSession({ storage, fragment: '#leader-crash?step=30' });
+  await testSession.session.openScenario(longRun(), 1_300);
+  testSession.session.seek(1_250);
+  await testSession.session.settled();
+  return testSession;
 }
 
 test('a reload comes back to a long run, at its position; so does the back button', async () => {
@@ -122,7 +122,7 @@ test('a reload comes back to a long run, at its position; so does the back butto
   first.hide();
   const address = first.address.read();
   expect(address).toMatch(/^#kept\/[a-z0-9]+\?step=\d+$/);
-  const second = await openDesk({ storage, fragment: address });
+  const second = await openTestSession({ storage, fragment: address });
   expect(shown(second.session)).toEqual(shown(first.session));
   expect(second.session.scenario()).toEqual(longRun());
 
@@ -137,7 +137,7 @@ test('a reload comes back to a long run, at its position; so does the back butto
 
 test('going back from one long run to another leaves both stored under their names', async () => {
   const storage = memoryStorage();
-  const { session, address } = await openDesk({ storage });
+  const { session, address } = await openTestSession({ storage });
   const addresses: string[] = [];
   for (const name of ['first', 'second']) {
     await session.openScenario({ ...longRun(), name }, 10);

@@ -1,6 +1,6 @@
 /** Whatever takes long can be left: it says how far it is, and a newer wish ends it. */
 import { expect, test } from 'vitest';
-import { beginDesk, openDesk, slowBreath } from '../session.testkit.ts';
+import { beginTestSession, openTestSession, slowScheduler } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 import type { Opening } from '../state/store.ts';
 
@@ -19,7 +19,7 @@ function takingLong({ store }: Session): Promise<Opening> {
 }
 
 test('a link that takes long says its name and how far it is, and stops where a person wants it', async () => {
-  const { session } = await openDesk({ breath: slowBreath() });
+  const { session } = await openTestSession({ scheduler: slowScheduler() });
   const opened = session.openLink(LONG);
   expect(await takingLong(session)).toEqual({ name: 'leader-crash', made: 8, of: STEPS });
   session.stopOpening();
@@ -32,7 +32,7 @@ test('a link that takes long says its name and how far it is, and stops where a 
 });
 
 test('a newer wish ends the one that takes long, and those that wait behind it', async () => {
-  const { session } = await openDesk({ breath: slowBreath() });
+  const { session } = await openTestSession({ scheduler: slowScheduler() });
   void session.openLink(LONG);
   void session.openLink(LONG);
   await takingLong(session);
@@ -43,7 +43,7 @@ test('a newer wish ends the one that takes long, and those that wait behind it',
 });
 
 test('an undo or an act in the past that is stopped on its way changes nothing', async () => {
-  const { session } = await openDesk({ breath: slowBreath() });
+  const { session } = await openTestSession({ scheduler: slowScheduler() });
   await session.openLink('#calm-election?step=60');
   await session.openLink('#leader-crash?step=60');
   const { acts, head } = session.store.getState();
@@ -58,7 +58,7 @@ test('an undo or an act in the past that is stopped on its way changes nothing',
 });
 
 test('a run that was stopped before all its acts were done stays whole as a branch', async () => {
-  const { session } = await openDesk({ breath: slowBreath() });
+  const { session } = await openTestSession({ scheduler: slowScheduler() });
   await session.openLink('#leader-crash?step=60');
   const whole = session.store.getState();
   const link = await session.share();
@@ -74,7 +74,7 @@ test('a run that was stopped before all its acts were done stays whole as a bran
 });
 
 test('while a first link takes long, its own cluster stands there and no other', async () => {
-  const { session } = beginDesk({ fragment: LONG, breath: slowBreath() });
+  const { session } = beginTestSession({ fragment: LONG, scheduler: slowScheduler() });
   await takingLong(session);
   expect(session.store.getState()).toMatchObject({ name: 'leader-crash', status: 'opening', cursor: 0 });
   expect(session.frame(0).nodes).toHaveLength(session.setup().voters);
@@ -85,8 +85,8 @@ test('while a first link takes long, its own cluster stands there and no other',
 
 test.each(['pause', 'next', 'nextMoment', 'stepToKeyEvent'])('%s does not cut an opening short', async (method) => {
   const fragment = '#leader-crash';
-  const { session: undisturbed } = await openDesk({ fragment });
-  const { session } = beginDesk({ fragment, breath: slowBreath() });
+  const { session: undisturbed } = await openTestSession({ fragment });
+  const { session } = beginTestSession({ fragment, scheduler: slowScheduler() });
   await takingLong(session);
   await session[method](1);
   await session.idle();

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario } from '#scenario';
-import { beginDesk } from '../session.testkit.ts';
+import { beginTestSession } from '../session.testkit.ts';
 
 test('a link shows its step before the steps up to its last command exist, and keeps all commands meanwhile', async () => {
   const scenario = presetScenario('leader-crash', undefined);
   const { frames } = runScenario(scenario, 159);
-  const { session } = beginDesk({ fragment: '#leader-crash?step=30' });
+  const { session } = beginTestSession({ fragment: '#leader-crash?step=30' });
   const first = await new Promise((resolve) =>
     session.store.subscribe(({ status, cursor, head, acts }) => status !== 'opening' && resolve({ status, cursor, head, acts })),
   );

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openDesk } from '../session.testkit.ts';
+import { openTestSession } from '../session.testkit.ts';
 import { SPEED } from '../state/store.ts';
 
 test('another scenario opens at its own pace; another seed of the same keeps the speed that was chosen', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   session.setSpeed(500_000);
   session.setPlay({ tempo: 4 });
   await session.reseed(3);

@@ -4,7 +4,7 @@ import { fetchProgram } from '#programs';
 import { encodeLink, presetScenario } from '#scenario';
 import { Links } from '../keep/links.ts';
 import { NotFetched } from '../not-fetched.ts';
-import { slowBreath } from '../session.testkit.ts';
+import { slowScheduler } from '../session.testkit.ts';
 import { beginTab, opened, tabWithBranches } from './tab.testkit.ts';
 
 const outageEnds = [];
@@ -156,7 +156,7 @@ test('a link that cannot be read does not cost a lesson’s tab the user’s run
 test('a request that interrupts a long restore and then fails leaves the saved run open', async () => {
   const before = await tabWithBranches();
   const work = before.work();
-  const tab = before.reload({ breath: slowBreath() });
+  const tab = before.reload({ scheduler: slowScheduler() });
   await new Promise((resolve) => tab.session.store.subscribe(({ opening }) => opening !== null && resolve()));
   await tab.session.openLink('#v1/cut');
   expect(tab.work()).toEqual(work);

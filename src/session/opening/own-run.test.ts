@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { presetScenario } from '#scenario';
-import { memoryStorage, openDesk, shown, testScreens } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, shown, testScreens } from '../session.testkit.ts';
 
 /** A page whose screen the test chooses. A reload passes the `storage` and the `stored` address of the page before it. */
 async function openPage({
@@ -10,19 +10,19 @@ async function openPage({
   stored = { address: null },
 } = {}) {
   const screens = testScreens(screen, stored);
-  const desk = await openDesk({ fragment, storage, screens });
-  const { session } = desk;
+  const testSession = await openTestSession({ fragment, storage, screens });
+  const { session } = testSession;
   const go = (name, more) => {
     screens.go(name, more);
     return session.idle();
   };
-  const reload = async (name, address = desk.address.read()) => {
+  const reload = async (name, address = testSession.address.read()) => {
     await session.idle();
     session.dispose();
-    return openPage({ fragment: address ?? desk.address.read(), screen: name, storage, stored });
+    return openPage({ fragment: address ?? testSession.address.read(), screen: name, storage, stored });
   };
   const show = (id) => session.openScenario(presetScenario(id, undefined), 30, { addsBrowserEntry: false });
-  return { ...desk, go, reload, show, stored, state: () => session.store.getState() };
+  return { ...testSession, go, reload, show, stored, state: () => session.store.getState() };
 }
 
 const crash = (session, node) => session.act({ type: 'crash', node });

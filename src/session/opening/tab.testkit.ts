@@ -1,7 +1,7 @@
 /** A browser tab whose test can reload it, duplicate it, and move it between screens. */
 import { presetScenario } from '#scenario';
 import { FakeStorage } from '#testkit/page/storage';
-import { beginDesk, shown, testScreens } from '../session.testkit.ts';
+import { beginTestSession, shown, testScreens } from '../session.testkit.ts';
 import { randomName } from '../workers/databases.ts';
 
 /** A lease that the test hands over with `take`. */
@@ -29,12 +29,12 @@ export function beginTab({
   ...options
 } = {}) {
   const screens = testScreens(screen, stored);
-  const desk = beginDesk({ fragment, storage, screens, lease, ...options });
-  const { session } = desk;
-  const here = () => ({ fragment: desk.address.read(), screen: screens.current().name });
+  const testSession = beginTestSession({ fragment, storage, screens, lease, ...options });
+  const { session } = testSession;
+  const here = () => ({ fragment: testSession.address.read(), screen: screens.current().name });
   const save = () => storage.getItem('flotilla/session');
   return {
-    ...desk,
+    ...testSession,
     screens,
     storage,
     stored,
@@ -50,12 +50,12 @@ export function beginTab({
     /** Opens a run as a lesson does. */
     show: (id) => session.openScenario(presetScenario(id, undefined), 30, { addsBrowserEntry: false }),
     reload: (changes = {}) => {
-      desk.hide();
+      testSession.hide();
       session.dispose();
       return beginTab({ ...here(), storage, stored, lease: testLease(lease.id(), lease.isMine()), ...changes });
     },
     duplicate: () => {
-      desk.hide();
+      testSession.hide();
       const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index));
       const copy = new FakeStorage(Object.fromEntries(keys.map((key) => [key, storage.getItem(key)])));
       return beginTab({ ...here(), storage: copy, stored: { ...stored }, lease: testLease(lease.id(), false) });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BREAKPOINTS_KEPT, type Breakpoint } from '#scenario';
 import { roleOf } from '#sim';
-import { memoryStorage, openDesk, testRoom } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, testPool } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 
 const LEADER: Breakpoint = { type: 'role', role: 'leader', node: 0 };
@@ -9,7 +9,7 @@ const LEADER: Breakpoint = { type: 'role', role: 'leader', node: 0 };
 const leaders = (session: Session, number: number) => session.frame(number).nodes.filter((node) => roleOf(node) === 'leader').length;
 
 test('play stops exactly at the frame that fires and says which breakpoint it was', async () => {
-  const { session, pass } = await openDesk({ room: testRoom() });
+  const { session, pass } = await openTestSession({ pool: testPool() });
   session.breakpoints.add(LEADER);
   session.setSpeed(2_000_000);
   session.play();
@@ -26,7 +26,7 @@ test('play stops exactly at the frame that fires and says which breakpoint it wa
 });
 
 test('play through known frames stops too, and a faster play at the same frame', async () => {
-  const { session, pass } = await openDesk({ fragment: '#leader-crash?step=200' });
+  const { session, pass } = await openTestSession({ fragment: '#leader-crash?step=200' });
   const stops: number[] = [];
   for (const speed of [10_000, 10_000_000]) {
     session.seek(6);
@@ -42,7 +42,7 @@ test('play through known frames stops too, and a faster play at the same frame',
 });
 
 test('one that is off does not stop play, one that stops once switches itself off', async () => {
-  const { session, pass } = await openDesk({ fragment: '#leader-crash?step=200' });
+  const { session, pass } = await openTestSession({ fragment: '#leader-crash?step=200' });
   session.breakpoints.add(LEADER);
   session.breakpoints.add({ type: 'election' });
   const [leader, election] = session.store.getState().breakpoints;
@@ -64,7 +64,7 @@ test('one that is off does not stop play, one that stops once switches itself of
 });
 
 test('the same breakpoint again only switches the first on, and there is a limit', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   session.breakpoints.add({ type: 'term', term: 1 });
   session.breakpoints.change(session.store.getState().breakpoints[0]?.id ?? 0, { on: false });
   session.breakpoints.add({ type: 'term', term: 1 });
@@ -76,7 +76,7 @@ test('the same breakpoint again only switches the first on, and there is a limit
 
 test('a search stops at a breakpoint before what it looks for, in known frames and in new ones', async () => {
   for (const fragment of ['#leader-crash?step=200', '#leader-crash?step=6']) {
-    const { session } = await openDesk({ fragment });
+    const { session } = await openTestSession({ fragment });
     session.breakpoints.add(LEADER);
     session.seek(6);
     await session.runUntil({ name: 'violation', happens: () => false });
@@ -88,7 +88,7 @@ test('a search stops at a breakpoint before what it looks for, in known frames a
 
 test('breakpoints and bookmarks come back after a reload, and travel with the link', async () => {
   const storage = memoryStorage();
-  const first = await openDesk({ storage, fragment: '#calm-election?step=60' });
+  const first = await openTestSession({ storage, fragment: '#calm-election?step=60' });
   first.session.breakpoints.add({ type: 'when', condition: 'nodes[1].term > 4' });
   first.session.breakpoints.change(first.session.store.getState().breakpoints[0]?.id ?? 0, { on: false });
   first.session.bookmarks.put({ frame: 40, name: 'the vote & the wait' });
@@ -99,16 +99,16 @@ test('breakpoints and bookmarks come back after a reload, and travel with the li
     breakpoints: [{ on: false, breakpoint: { condition: 'nodes[1].term > 4' } }],
     bookmarks: [{ frame: 40, name: 'the vote & the wait' }],
   };
-  const second = await openDesk({ storage, fragment: first.address.read() });
+  const second = await openTestSession({ storage, fragment: first.address.read() });
   expect(second.session.store.getState()).toMatchObject(kept);
   const link = await first.session.share();
   expect(link).toMatch(/^#calm-election\?/);
-  const other = await openDesk({ fragment: link });
+  const other = await openTestSession({ fragment: link });
   expect(other.session.store.getState()).toMatchObject({ ...kept, cursor: 60, notice: null });
 });
 
 test('the address carries them too', async () => {
-  const { session, address } = await openDesk();
+  const { session, address } = await openTestSession();
   session.breakpoints.add({ type: 'heal' });
   await session.settled();
   session.play();
@@ -117,7 +117,7 @@ test('the address carries them too', async () => {
 });
 
 test('a link with a breakpoint that nobody understands opens all the same, and says so', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=20&bp=king&bp=heal' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=20&bp=king&bp=heal' });
   expect(session.store.getState()).toMatchObject({
     cursor: 20,
     notice: { code: 'link.left-out' },
@@ -126,7 +126,7 @@ test('a link with a breakpoint that nobody understands opens all the same, and s
 });
 
 test('bookmarks stand in the order of the run, one a frame, and belong to the run', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=60' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
   session.bookmarks.put({ frame: 50, name: 'b' });
   session.bookmarks.put({ frame: 20, name: 'a' });
   session.bookmarks.put({ frame: 50, name: 'c' });

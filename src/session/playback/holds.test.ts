@@ -1,11 +1,11 @@
 /** Time stands still at the decisive events, with a controlled clock. */
 import { expect, test } from 'vitest';
 import { leaderOf } from '#sim';
-import { openDesk } from '../session.testkit.ts';
+import { openTestSession } from '../session.testkit.ts';
 import { HOLD_SECONDS } from './holds.ts';
 
 const PICTURE = 16;
-const breath = { millis: () => 0, pause: () => Promise.resolve() };
+const scheduler = { millis: () => 0, pause: () => Promise.resolve() };
 
 /** Plays for so many seconds, and returns each hold with the frames and the times that it showed. */
 async function holdsDuring({ session, pass }, seconds) {
@@ -14,10 +14,10 @@ async function holdsDuring({ session, pass }, seconds) {
   session.play();
   for (let millis = 0; millis < 1_000 * seconds; millis += PICTURE) {
     await pass(PICTURE);
-    const { telling, cursor } = session.store.getState();
-    if (telling.isStill && (!wasStill || holds.at(-1).moment.frame !== telling.moment.frame))
-      holds.push({ moment: telling.moment, seconds: 0, frames: new Set(), times: new Set() });
-    wasStill = telling.isStill;
+    const { narration, cursor } = session.store.getState();
+    if (narration.isStill && (!wasStill || holds.at(-1).moment.frame !== narration.moment.frame))
+      holds.push({ moment: narration.moment, seconds: 0, frames: new Set(), times: new Set() });
+    wasStill = narration.isStill;
     if (!wasStill) continue;
     holds.at(-1).seconds += PICTURE / 1_000;
     holds.at(-1).frames.add(cursor);
@@ -27,9 +27,9 @@ async function holdsDuring({ session, pass }, seconds) {
 }
 
 async function openAtAutoSpeed(fragment) {
-  const desk = await openDesk({ breath, fragment });
-  desk.session.setPlay({ byMeaning: true });
-  return desk;
+  const testSession = await openTestSession({ scheduler, fragment });
+  testSession.session.setPlay({ isAutoSpeed: true });
+  return testSession;
 }
 
 const typesOf = (holds) => holds.map(({ moment }) => moment.type);
@@ -49,21 +49,21 @@ test('an election holds at its timeout, its first vote, its win and its first co
 });
 
 test('a write holds at its request, its first copy and its commit, but a third write in a row does not', async () => {
-  const desk = await openAtAutoSpeed('#calm-election?step=60');
+  const testSession = await openAtAutoSpeed('#calm-election?step=60');
   const types = [];
   for (const value of '123') {
-    await write(desk, value);
-    types.push(typesOf(await holdsDuring(desk, 9)));
+    await write(testSession, value);
+    types.push(typesOf(await holdsDuring(testSession, 9)));
   }
   expect(types).toEqual([['write', 'store', 'commit'], ['write', 'store', 'commit'], []]);
 });
 
 test('a command ends a hold at once', async () => {
-  const desk = await openAtAutoSpeed('#calm-election?step=60');
-  await write(desk, '1');
-  expect(typesOf(await holdsDuring(desk, 0.5))).toEqual(['write']);
-  await desk.session.act({ type: 'crash', node: 1 });
-  expect(typesOf(await holdsDuring(desk, 0.1))).toEqual(['crash']);
+  const testSession = await openAtAutoSpeed('#calm-election?step=60');
+  await write(testSession, '1');
+  expect(typesOf(await holdsDuring(testSession, 0.5))).toEqual(['write']);
+  await testSession.session.act({ type: 'crash', node: 1 });
+  expect(typesOf(await holdsDuring(testSession, 0.1))).toEqual(['crash']);
 });
 
 test('a large cluster holds at a fault, but not at each write', async () => {
@@ -72,8 +72,8 @@ test('a large cluster holds at a fault, but not at each write', async () => {
 });
 
 test('a fixed speed does not hold', async () => {
-  const desk = await openDesk({ breath });
-  desk.session.setPlay({ byMeaning: false });
-  expect(await holdsDuring(desk, 6)).toEqual([]);
-  expect(desk.session.store.getState().cursor).toBeGreaterThan(7);
+  const testSession = await openTestSession({ scheduler });
+  testSession.session.setPlay({ isAutoSpeed: false });
+  expect(await holdsDuring(testSession, 6)).toEqual([]);
+  expect(testSession.session.store.getState().cursor).toBeGreaterThan(7);
 });

@@ -1,10 +1,10 @@
 /** Pause, Back, Undo and the notice about replaced commands, after playback has gone on for a while. The clock is the test's. */
 import { expect, test } from 'vitest';
 import { Stops } from '#sim';
-import { openDesk } from '../session.testkit.ts';
+import { openTestSession } from '../session.testkit.ts';
 import { isMoving, isNarrating } from '../state/store.ts';
 
-const breath = { millis: () => 0, pause: () => Promise.resolve() };
+const scheduler = { millis: () => 0, pause: () => Promise.resolve() };
 const write = (value) => ({ type: 'request', node: 3, op: { type: 'put', key: 'x', value: `${value}` } });
 const CUT_OFF_TWO_FOLLOWERS = {
   type: 'partition',
@@ -14,31 +14,31 @@ const CUT_OFF_TWO_FOLLOWERS = {
   ],
 };
 
-async function open(byMeaning = true) {
-  const desk = await openDesk({ fragment: '#calm-election?step=60', breath });
-  desk.session.setPlay({ byMeaning });
-  return { ...desk, state: () => desk.session.store.getState() };
+async function open(isAutoSpeed = true) {
+  const testSession = await openTestSession({ fragment: '#calm-election?step=60', scheduler });
+  testSession.session.setPlay({ isAutoSpeed });
+  return { ...testSession, state: () => testSession.session.store.getState() };
 }
 
-async function playAfter(commands, millis, byMeaning = true) {
-  const desk = await open(byMeaning);
-  for (const command of commands) await desk.session.act(command);
-  desk.session.play();
-  await desk.pass(millis);
-  return desk;
+async function playAfter(commands, millis, isAutoSpeed = true) {
+  const testSession = await open(isAutoSpeed);
+  for (const command of commands) await testSession.session.act(command);
+  testSession.session.play();
+  await testSession.pass(millis);
+  return testSession;
 }
 
-const picture = ({ session, state }) => ({ cursor: state().cursor, now: session.now(), telling: state().telling });
+const picture = ({ session, state }) => ({ cursor: state().cursor, now: session.now(), narration: state().narration });
 
 test.each([400, 1_900, 2_600, 4_100, 9_000])('Pause after %i ms keeps the step, the time and the headline', async (millis) => {
-  const desk = await playAfter([write(7)], millis);
+  const testSession = await playAfter([write(7)], millis);
   // The nodes' replies move the playhead between two animation frames, but the user sees only those frames.
-  desk.draw();
-  const before = picture(desk);
-  desk.session.freeze();
-  await desk.pass(1_000);
-  expect(picture(desk)).toEqual(before);
-  expect([isNarrating(desk.state()), isMoving(desk.state())]).toEqual([true, false]);
+  testSession.draw();
+  const before = picture(testSession);
+  testSession.session.freeze();
+  await testSession.pass(1_000);
+  expect(picture(testSession)).toEqual(before);
+  expect([isNarrating(testSession.state()), isMoving(testSession.state())]).toEqual([true, false]);
 });
 
 test('Play after Pause goes on as if playback had never been paused', async () => {
@@ -83,7 +83,7 @@ test('a transition has its own speed, which the tempo multiplies, and leaves the
   session.play(500, { speed: 5_000 });
   await pass(1_600);
   expect(session.now() - start).toBeCloseTo(16_000);
-  expect(state()).toMatchObject({ byMeaning: true, goalSpeed: 5_000 });
+  expect(state()).toMatchObject({ isAutoSpeed: true, goalSpeed: 5_000 });
   await session.act(write(7));
   expect(state()).toMatchObject({ playing: true, goalSpeed: null });
 });
@@ -156,20 +156,20 @@ test('Back retraces an election that is won, and the sentence about skipped even
   for (const [{ from, kinds }, frame] of skips) expect([repeated.after(from), kinds]).toEqual([frame, []]);
 });
 
-async function replaceCommand(byMeaning) {
-  const desk = await open(byMeaning);
-  await desk.session.act(write(7));
-  desk.session.seek(60);
-  await desk.session.act({ type: 'crash', node: 3 });
-  expect(desk.state().replacedCommands).toBe(1);
-  return desk;
+async function replaceCommand(isAutoSpeed) {
+  const testSession = await open(isAutoSpeed);
+  await testSession.session.act(write(7));
+  testSession.session.seek(60);
+  await testSession.session.act({ type: 'crash', node: 3 });
+  expect(testSession.state().replacedCommands).toBe(1);
+  return testSession;
 }
 
 test.each([
   ['Auto speed', true],
   ['a fixed speed', false],
-])('at %s, the notice about replaced commands leaves once it can have been read', async (_, byMeaning) => {
-  const { session, pass, state } = await replaceCommand(byMeaning);
+])('at %s, the notice about replaced commands leaves once it can have been read', async (_, isAutoSpeed) => {
+  const { session, pass, state } = await replaceCommand(isAutoSpeed);
   session.play();
   await pass(3_000);
   session.freeze();

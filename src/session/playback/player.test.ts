@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
-import { openDesk, slowBreath, testBreath, testRoom } from '../session.testkit.ts';
-import type { MachineRoom } from '../workers/machines.ts';
+import { openTestSession, slowScheduler, testPool, testScheduler } from '../session.testkit.ts';
+import type { NodePool } from '../workers/machines.ts';
 
 /** Plays at its fastest on machines that give one answer in each animation frame; `picture` lets one such frame pass. */
-async function playOnSlowMachines(byMeaning: boolean) {
-  const quick = testRoom();
+async function playOnSlowMachines(isAutoSpeed: boolean) {
+  const quick = testPool();
   const waiting: (() => void)[] = [];
-  const room: MachineRoom = {
+  const pool: NodePool = {
     ...quick,
     bringUp: async (...what) => {
       const host = (await quick.bringUp(...what)) ?? expect.unreachable();
       return { ...host, handle: (input) => new Promise<void>((answer) => waiting.push(answer)).then(() => host.handle(input)) };
     },
   };
-  const { session, draw } = await openDesk({ room, breath: { ...testBreath, millis: () => 0 } });
+  const { session, draw } = await openTestSession({ pool, scheduler: { ...testScheduler, millis: () => 0 } });
   session.setSpeed(10_000_000);
-  session.setPlay({ byMeaning, tempo: 100 });
+  session.setPlay({ isAutoSpeed, tempo: 100 });
   session.play();
   const picture = async () => {
     waiting.shift()?.();
-    await testBreath.pause();
+    await testScheduler.pause();
     draw();
     return session.store.getState();
   };
@@ -40,9 +40,9 @@ test('a headline never comes before its event is drawn, however slow the machine
   const { session, picture } = await playOnSlowMachines(true);
   const told = new Set<number>();
   for (let i = 0; i < 300; i++) {
-    const { cursor, telling } = await picture();
-    expect(telling.moment?.frame ?? 0).toBeLessThanOrEqual(cursor);
-    told.add(telling.moment?.frame ?? 0);
+    const { cursor, narration } = await picture();
+    expect(narration.moment?.frame ?? 0).toBeLessThanOrEqual(cursor);
+    told.add(narration.moment?.frame ?? 0);
   }
   expect(told.size).toBeGreaterThan(3);
   session.dispose();
@@ -50,7 +50,7 @@ test('a headline never comes before its event is drawn, however slow the machine
 
 test('quick presses reach the same key event as slow ones, and the run knows that it is being stepped', async () => {
   const presses = [1, 1, 1, 1, -1, 1, 1] as const;
-  const [{ session: slow }, { session: quick }] = [await openDesk(), await openDesk()];
+  const [{ session: slow }, { session: quick }] = [await openTestSession(), await openTestSession()];
   for (const direction of presses) await slow.stepToKeyEvent(direction);
   await Promise.all(presses.map((direction) => quick.stepToKeyEvent(direction)));
   const { cursor, steppedFrom } = slow.store.getState();
@@ -62,16 +62,16 @@ test('quick presses reach the same key event as slow ones, and the run knows tha
 });
 
 test.each(['next', 'stepToKeyEvent'])('%s during a command in the past takes effect after that command', async (step) => {
-  const { session } = await openDesk({ fragment: '#leader-crash?step=40', breath: slowBreath() });
+  const { session } = await openTestSession({ fragment: '#leader-crash?step=40', scheduler: slowScheduler() });
   const command = session.act({ type: 'crash', node: 1 });
-  await testBreath.pause();
+  await testScheduler.pause();
   await Promise.all([session[step](1), command]);
   expect(session.store.getState().steppedFrom).toBe(41);
   session.dispose();
 });
 
 test('a step back waits for the steps forward that were requested before it', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const start = session.store.getState().head;
   session.seek(start);
   for (let press = 0; press < 3; press++) void session.next();

@@ -51,12 +51,12 @@ function randomFault(frame: Frame, seed: number): Command | undefined {
 export function startRandomFaults(session: FaultTarget, millis: () => number, onEnd: () => void): () => void {
   let lastFault = millis();
   let calmSince = lastFault;
-  return session.store.subscribe(({ playing, status, cursor, head, telling, notice, runId, acts }, before) => {
+  return session.store.subscribe(({ playing, status, cursor, head, narration, notice, runId, acts }, before) => {
     const isAtLimit = notice !== before.notice && RUN_LIMITS.has(notice?.code ?? '');
     if (runId !== before.runId || isAtLimit) return onEnd();
     const now = millis();
     if (!before.playing || acts !== before.acts) lastFault = now;
-    if (!telling.calm) calmSince = now;
+    if (!narration.calm) calmSince = now;
     const frame = session.frame(cursor);
     if (!playing || status !== 'ready' || cursor < head || frame.manual !== undefined || now - lastFault < VIEWING_TIME) return;
     const scenario = session.scenario();

@@ -1,7 +1,7 @@
 /** After a reload: do the disks hold what the frames say is durable? */
 import type { NodeId } from '#raft';
 import type { Scheduler } from '../state/scheduler.ts';
-import type { DiskFiles, MachineRoom } from '../workers/machines.ts';
+import type { DiskFiles, NodePool } from '../workers/machines.ts';
 import { sameFiles } from '../workers/same-files.ts';
 import { SimulatedRun } from './simulated-run.ts';
 
@@ -20,9 +20,9 @@ interface DiskDifferences {
 }
 
 /** The machines whose disks are not as the frames say. `run` has local machines and stands at the saved head. */
-export async function differingDisks(run: SimulatedRun, room: MachineRoom, scheduler: Scheduler): Promise<DiskDifferences> {
+export async function differingDisks(run: SimulatedRun, pool: NodePool, scheduler: Scheduler): Promise<DiskDifferences> {
   const ids = [...run.hosts.durableFiles().keys()].sort((a, b) => a - b);
-  const disks = new Map(await Promise.all(ids.map(async (id) => [id, await room.inspect(id, run.configOf(id))] as const)));
+  const disks = new Map(await Promise.all(ids.map(async (id) => [id, await pool.inspect(id, run.configOf(id))] as const)));
   let differing = stillDiffering(ids, run, disks);
   if (differing.length === 0) return { gone: [], changed: [] };
   const ahead = await SimulatedRun.build(run.scenario(), run.frames.head(), [], scheduler, () => true, run.engine);

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
-import { openDesk, shown, testRoom } from '../session.testkit.ts';
+import { openTestSession, shown, testPool } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 
-async function deskWithFlights() {
-  const desk = await openDesk({ room: testRoom() });
-  const { session } = desk;
+async function sessionWithFlights() {
+  const testSession = await openTestSession({ pool: testPool() });
+  const { session } = testSession;
   session.play();
-  while (flying(session).length < 3) await desk.pass(16);
+  while (flying(session).length < 3) await testSession.pass(16);
   session.pause();
   await session.settled();
-  return desk;
+  return testSession;
 }
 
 function here(session: Session): Frame {
@@ -22,7 +22,7 @@ function flying(session: Session) {
 }
 
 test('what a preview says is what happens when it is done, frame by frame', async () => {
-  const { session } = await deskWithFlights();
+  const { session } = await sessionWithFlights();
   for (const flight of flying(session)) {
     const deliver = { type: 'deliver', message: flight.id } as const;
     const before = session.store.getState().cursor;
@@ -39,7 +39,7 @@ test('what a preview says is what happens when it is done, frame by frame', asyn
 });
 
 test('a preview goes on until the receiver has stored and answered', async () => {
-  const { session } = await deskWithFlights();
+  const { session } = await sessionWithFlights();
   const vote = flying(session).find(({ message }) => message.type === 'MsgVote');
   const preview = (await session.preview({ type: 'deliver', message: vote?.id ?? 0 })) ?? [];
   const voter = vote?.message.to ?? 0;
@@ -49,7 +49,7 @@ test('a preview goes on until the receiver has stored and answered', async () =>
 });
 
 test('a preview leaves the run alone: frames, head, undo and link are the same objects and words as before', async () => {
-  const { session } = await deskWithFlights();
+  const { session } = await sessionWithFlights();
   const link = await session.share();
   const [state, frames] = [session.store.getState(), [session.frame(0), here(session)]];
   await session.preview({ type: 'deliver', message: flying(session)[0]?.id ?? 0 });
@@ -64,7 +64,7 @@ test('a preview leaves the run alone: frames, head, undo and link are the same o
 });
 
 test('in the past it tells what would have happened there', async () => {
-  const { session } = await deskWithFlights();
+  const { session } = await sessionWithFlights();
   const [past, head] = [here(session).number, here(session)];
   const flight = flying(session)[0];
   for (let i = 0; i < 20; i++) await session.next();
@@ -75,7 +75,7 @@ test('in the past it tells what would have happened there', async () => {
 });
 
 test('nobody is told about a moment that is no longer shown, nor about a question after which another was asked', async () => {
-  const { session } = await deskWithFlights();
+  const { session } = await sessionWithFlights();
   const deliver = { type: 'deliver', message: flying(session)[0]?.id ?? 0 } as const;
   const first = session.preview(deliver);
   const second = session.preview(deliver);

@@ -1,33 +1,33 @@
 import { expect, test, vi } from 'vitest';
 import { Random } from '#raft';
 import { runScenario } from '#scenario';
-import { memoryStorage, openDesk, shown, testBreath, testRoom } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, shown, testPool, testScheduler } from '../session.testkit.ts';
 
-/** A room whose workers start only when the test says so. */
-function gatedRoom(answer?) {
-  const room = testRoom(new Map(), answer);
+/** A pool whose workers start only when the test says so. */
+function gatedPool(answer?) {
+  const pool = testPool(new Map(), answer);
   const starting = [];
   const running = new Set();
   const bringUp = async (...args) => {
-    const worker = await room.bringUp(...args);
+    const worker = await pool.bringUp(...args);
     await new Promise((resolve) => starting.push(resolve));
     running.add(worker);
     return { ...worker, close: () => running.delete(worker) };
   };
   const startOne = async () => {
-    await testBreath.pause();
+    await testScheduler.pause();
     expect(starting.length).toBeLessThanOrEqual(1);
     starting.shift()?.();
-    await testBreath.pause();
+    await testScheduler.pause();
   };
-  return { room: { ...room, bringUp }, startOne, running };
+  return { pool: { ...pool, bringUp }, startOne, running };
 }
 
 const headlessHash = (session) => runScenario(session.scenario(), shown(session).head).frames[shown(session).head].hash;
 
 test('steps and commands do not wait for workers, and IndexedDB is claimed only when the last node has one', async () => {
-  const { room, startOne, running } = gatedRoom();
-  const { session } = await openDesk({ room });
+  const { pool, startOne, running } = gatedPool();
+  const { session } = await openTestSession({ pool });
   await session.act({ type: 'campaign', node: 1 });
   for (let started = 0; started < 5; started++) {
     await session.runTo(shown(session).head + 400);
@@ -41,14 +41,14 @@ test('steps and commands do not wait for workers, and IndexedDB is claimed only 
 });
 
 test('a reload during the handover keeps the run, and does not report the missing databases as lost', async () => {
-  const [{ room, startOne }, storage] = [gatedRoom(), memoryStorage()];
-  const first = await openDesk({ room, storage });
+  const [{ pool, startOne }, storage] = [gatedPool(), memoryStorage()];
+  const first = await openTestSession({ pool, storage });
   await first.session.act({ type: 'campaign', node: 1 });
   await startOne();
   await first.session.runTo(40);
   await first.session.idle();
   first.hide();
-  const second = await openDesk({ room: testRoom(room.disks), storage, fragment: first.address.read() });
+  const second = await openTestSession({ pool: testPool(pool.disks), storage, fragment: first.address.read() });
   expect(shown(second.session)).toEqual(shown(first.session));
   expect(second.session.store.getState().notice).toBeNull();
   for (const { session } of [first, second]) session.dispose();
@@ -57,11 +57,11 @@ test('a reload during the handover keeps the run, and does not report the missin
 test.each([1, 2, 3, 4, 5, 6, 7, 8])('crashes, undo and failing workers during the handover change no hash, seed %d', async (seed) => {
   const random = new Random(seed);
   let failsNext = false;
-  const { room, startOne, running } = gatedRoom((_id, output) => {
+  const { pool, startOne, running } = gatedPool((_id, output) => {
     if (!failsNext) return output;
     failsNext = false;
   });
-  const { session } = await openDesk({ room });
+  const { session } = await openTestSession({ pool });
   const moves = [
     startOne,
     startOne,
@@ -80,15 +80,15 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('crashes, undo and failing workers during th
 });
 
 test('a worker of the previous run that fails late does not cost the open run its workers', async () => {
-  const room = testRoom();
+  const pool = testPool();
   let fail = () => {};
-  const bringUp = vi.fn(room.bringUp).mockImplementationOnce(
+  const bringUp = vi.fn(pool.bringUp).mockImplementationOnce(
     () =>
       new Promise((resolve) => {
         fail = resolve;
       }),
   );
-  const { session } = await openDesk({ room: { ...room, bringUp } });
+  const { session } = await openTestSession({ pool: { ...pool, bringUp } });
   await session.act({ type: 'campaign', node: 1 });
   await session.openPreset('leader-crash');
   await session.act({ type: 'campaign', node: 1 });

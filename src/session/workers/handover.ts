@@ -1,14 +1,14 @@
 /** Moves the nodes of the open run to workers, one at a time and outside the task queue, so that neither playback nor a key waits for it. */
 import type { StoreApi } from 'zustand/vanilla';
 import { notify, type SessionState, update } from '../state/store.ts';
-import type { MachineRoom } from './machines.ts';
+import type { NodePool } from './machines.ts';
 import type { HandoverResult, NodeHosts } from './node-hosts.ts';
 
 /** Consecutive workers that may fail while catching up before the remaining nodes stay in the page. */
 const MAX_FAILURES = 3;
 
 export class Handover {
-  readonly #room: MachineRoom;
+  readonly #pool: NodePool;
   readonly #store: StoreApi<SessionState>;
   readonly #mayWrite: () => boolean;
   readonly #onComplete: () => void;
@@ -23,8 +23,8 @@ export class Handover {
   /** The remaining nodes stay in the page: those of that run after a failure, or those of every run if the browser has no workers. */
   #givenUp: 'for-this-run' | 'for-good' | undefined;
 
-  constructor(room: MachineRoom, store: StoreApi<SessionState>, mayWrite: () => boolean, onComplete: () => void) {
-    this.#room = room;
+  constructor(pool: NodePool, store: StoreApi<SessionState>, mayWrite: () => boolean, onComplete: () => void) {
+    this.#pool = pool;
     this.#store = store;
     this.#mayWrite = mayWrite;
     this.#onComplete = onComplete;
@@ -64,11 +64,11 @@ export class Handover {
     this.#runId = runId;
     this.#failures = 0;
     this.#givenUp = undefined;
-    this.#room.beginRun?.();
+    this.#pool.beginRun?.();
   }
 
   #noteResult(result: HandoverResult, hosts: NodeHosts): void {
-    const trouble = this.#room.trouble();
+    const trouble = this.#pool.trouble();
     this.#failures = result === 'done' ? 0 : this.#failures + 1;
     if (result === 'refused' || this.#failures === MAX_FAILURES) {
       const isUnsupported = result === 'refused' && trouble === undefined && !hosts.hasWorkers();
@@ -83,12 +83,12 @@ export class Handover {
       const id = hosts?.nextLocal();
       if (hosts === undefined || id === undefined) break;
       this.#followOpenRun();
-      const result = await hosts.handOver(id, this.#room).catch((): HandoverResult => 'lost');
+      const result = await hosts.handOver(id, this.#pool).catch((): HandoverResult => 'lost');
       if (hosts === this.#hosts) this.#noteResult(result, hosts);
     }
     this.#loop = undefined;
     if (!this.isComplete()) return;
-    update(this.#store, { storage: this.#room.storage() });
+    update(this.#store, { storage: this.#pool.storage() });
     this.#onComplete();
   }
 }

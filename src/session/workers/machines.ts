@@ -41,7 +41,7 @@ export type Trouble =
   | 'not-kept';
 
 /** A place where machines run for real, each with a disk of its own. */
-export interface MachineRoom {
+export interface NodePool {
   /** `memory` when this browser gives no lasting storage. */
   storage(): 'memory' | 'indexeddb';
   /** Call it before the first node of another run starts. If the previous run fell back to memory, this one asks for databases again. */

@@ -1,7 +1,7 @@
 /** Where each node of a run executes: in the page until it has been handed over, and in its own worker afterwards. */
 import type { DiskPicture, MemoryHost, NodeConfig, NodeInput, NodeOutput } from '#node';
 import type { NodeId } from '#raft';
-import type { DiskFiles, MachineHost, MachineRoom } from './machines.ts';
+import type { DiskFiles, MachineHost, NodePool } from './machines.ts';
 
 /** The most inputs that a worker replays while its node's next event waits for it. A longer backlog is shortened first. */
 const SHORT_BACKLOG = 50;
@@ -56,10 +56,10 @@ export class NodeHosts {
   }
 
   /** Moves one node to a worker. The in-page node keeps answering until the worker has caught up. Only one call may be pending. */
-  async handOver(id: NodeId, room: MachineRoom): Promise<HandoverResult> {
+  async handOver(id: NodeId, pool: NodePool): Promise<HandoverResult> {
     const { journal } = this.#locals.get(id) as LocalNode;
     let replayed = journal.length;
-    const worker = await room.bringUp(id, this.#configOf(id), [...journal]);
+    const worker = await pool.bringUp(id, this.#configOf(id), [...journal]);
     if (worker === undefined) return 'refused';
     const catchUp = async (): Promise<boolean> => {
       const backlog = journal.slice(replayed);

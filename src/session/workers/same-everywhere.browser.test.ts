@@ -12,7 +12,7 @@ import { randomScenario } from '#testkit/scenario/sample/random';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
 import { handOverAll } from '../session.testkit.ts';
-import type { MachineHost, MachineRoom } from './machines.ts';
+import type { MachineHost, NodePool } from './machines.ts';
 
 const runs = inject('knownRuns');
 
@@ -60,7 +60,7 @@ test('presets and random scenarios have that hash on workers over IndexedDB, too
  * Workers that serve one scenario after the other, so that 200 scenarios do not start a thousand workers. A crash closes the
  * database, a start opens it anew; that it also ends the worker is shown by worker-host.browser.test.ts.
  */
-class Lane implements MachineRoom {
+class Lane implements NodePool {
   readonly #nodes = new Map<NodeId, { readonly worker: Worker; readonly node: Remote<NodeWorker> }>();
   readonly #databases: string[] = [];
 

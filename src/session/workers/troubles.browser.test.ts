@@ -3,11 +3,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { fetchProgram } from '#programs';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { openBrowserSession } from '../browser.ts';
-import { memoryStorage, openDesk, stepOnWorkers } from '../session.testkit.ts';
+import { memoryStorage, openTestSession, stepOnWorkers } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 import { databaseName, deleteDatabase, type Identity } from './databases.ts';
 import { webLease } from './lease.ts';
-import { workerRoom } from './worker-room.ts';
+import { workerPool } from './worker-pool.ts';
 
 const PlatformWorker = globalThis.Worker;
 const identities: Identity[] = [];
@@ -60,7 +60,7 @@ test('no workers: the machines stay in the page, and people are told', async () 
       throw new DOMException('workers are off', 'SecurityError');
     },
   });
-  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
+  const { session } = await openTestSession({ pool: workerPool(Promise.resolve(newIdentity())) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'no-workers' }, storage: 'memory' });
   await playAnotherRun(session);
@@ -79,7 +79,7 @@ test('workers that cannot be downloaded are missing only from the open run', asy
       return worker;
     },
   });
-  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
+  const { session } = await openTestSession({ pool: workerPool(Promise.resolve(newIdentity())) });
   await stepOnWorkers(session, 1);
   const attempts = started;
   await goesOn(session);
@@ -103,7 +103,7 @@ test.each([
     queueMicrotask(() => answer(request));
     return request;
   });
-  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
+  const { session } = await openTestSession({ pool: workerPool(Promise.resolve(newIdentity())) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'databases-failed' }, storage: 'memory' });
   vi.restoreAllMocks();
@@ -121,7 +121,7 @@ test('a worker that falls silent is ended and made again', async () => {
       return worker;
     },
   });
-  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity()), 3_000) });
+  const { session } = await openTestSession({ pool: workerPool(Promise.resolve(newIdentity()), 3_000) });
   await stepOnWorkers(session, 10);
   for (const worker of workers) vi.spyOn(worker, 'postMessage').mockImplementation(() => {});
   await goesOn(session);
@@ -133,7 +133,7 @@ test('a browser that forbids databases keeps the logs in memory, and is not aske
   const deletion = vi.spyOn(IDBFactory.prototype, 'deleteDatabase').mockImplementation(() => {
     throw new DOMException('The operation is insecure.', 'SecurityError');
   });
-  const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity())) });
+  const { session } = await openTestSession({ pool: workerPool(Promise.resolve(newIdentity())) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'no-disk' }, storage: 'memory' });
   deletion.mockClear();
@@ -147,7 +147,7 @@ test('a database that is stuck when a machine begins is left behind for one of a
   const identity = newIdentity();
   await openElsewhere(databaseName(identity, 2));
   const storage = memoryStorage();
-  const { session, address } = await openDesk({ storage, room: workerRoom(Promise.resolve(identity)) });
+  const { session, address } = await openTestSession({ storage, pool: workerPool(Promise.resolve(identity)) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'storage-stuck' }, storage: 'indexeddb' });
   const names = (await indexedDB.databases()).map(({ name }) => name);
@@ -155,15 +155,15 @@ test('a database that is stuck when a machine begins is left behind for one of a
   expect(names).not.toContain(databaseName(identity, 3, 1));
   session.dispose();
 
-  const room = workerRoom(Promise.resolve({ ...identity, returning: true }));
-  const again = await openDesk({ storage, room, fragment: address.read() });
+  const pool = workerPool(Promise.resolve({ ...identity, returning: true }));
+  const again = await openTestSession({ storage, pool, fragment: address.read() });
   expect(again.session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb' });
   again.session.dispose();
 });
 
 test('a database that gets stuck under a running machine is left behind within seconds', async () => {
   const identity = newIdentity();
-  const { session } = await openDesk({ room: workerRoom(Promise.resolve(identity)) });
+  const { session } = await openTestSession({ pool: workerPool(Promise.resolve(identity)) });
   await stepOnWorkers(session, 6);
   const endless = (await openElsewhere(databaseName(identity, 1))).transaction('commits', 'readwrite');
   const spin = () => {
@@ -183,7 +183,7 @@ test('a tab whose storage is switched off runs, and people are told that nothing
   const identity = await webLease({ getItem: refuse, setItem: refuse }).identity;
   identities.push(identity);
   const storage = { getItem: refuse, setItem: refuse, removeItem: refuse };
-  const { session } = await openDesk({ storage, room: workerRoom(Promise.resolve(identity)) });
+  const { session } = await openTestSession({ storage, pool: workerPool(Promise.resolve(identity)) });
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'not-kept' }, storage: 'indexeddb' });
   session.dispose();

@@ -5,10 +5,10 @@ import { DEFAULT_SETUP, nodeConfig } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
-import { handOverAll, memoryStorage, openDesk, shown, stepOnWorkers, testBreath } from '../session.testkit.ts';
+import { handOverAll, memoryStorage, openTestSession, shown, stepOnWorkers, testScheduler } from '../session.testkit.ts';
 import { databaseName, deleteDatabase, type Identity, sweepDatabases } from './databases.ts';
 import type { DiskFiles } from './machines.ts';
-import { workerRoom } from './worker-room.ts';
+import { workerPool } from './worker-pool.ts';
 
 let made = 0;
 
@@ -44,9 +44,9 @@ globalThis.Worker = new Proxy(PlatformWorker, {
 
 const identities: Identity[] = [];
 
-function room(identity: Identity = newIdentity()) {
+function pool(identity: Identity = newIdentity()) {
   identities.push(identity);
-  return workerRoom(Promise.resolve(identity));
+  return workerPool(Promise.resolve(identity));
 }
 
 afterEach(async () => {
@@ -58,7 +58,7 @@ afterEach(async () => {
 /** Plays the scenario with each node in a worker from its start. */
 async function playOnWorkers(scenario: Scenario, last: number): Promise<SimulatedRun> {
   const run = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
-  const workers = room();
+  const workers = pool();
   const acts = [...scenario.acts];
   while (run.frames.head() < last) {
     const act = acts[0] !== undefined && acts[0].after <= run.frames.head() ? acts.shift() : undefined;
@@ -106,11 +106,11 @@ test('a cluster brought up from journals goes on exactly like one that was playe
     { ...scenario, acts: scenario.acts.filter((act) => act.after < start) },
     start,
     [],
-    testBreath,
+    testScheduler,
     () => true,
     await loadEngine(scenario.cluster, fetchProgram),
   );
-  await handOverAll(run, room());
+  await handOverAll(run, pool());
   for (let i = 0; i < 200; i += 1) await run.step();
   const local = runScenario(run.scenario(), start + 200);
   expect(run.frames.last().hash).toBe(local.last.hash);
@@ -119,7 +119,7 @@ test('a cluster brought up from journals goes on exactly like one that was playe
 
 test('every machine has one worker and one database of its own', async () => {
   const identity = newIdentity();
-  const { session } = await openDesk({ room: room(identity) });
+  const { session } = await openTestSession({ pool: pool(identity) });
   expect(running.size).toBe(0);
   expect(await databasesOf(identity)).toEqual([]);
   await stepOnWorkers(session, 20);
@@ -131,14 +131,14 @@ test('every machine has one worker and one database of its own', async () => {
 
 test('a crash ends the worker, and a restart is a new one that reads its log from IndexedDB', async () => {
   const identity = newIdentity();
-  const { session } = await openDesk({ room: room(identity), fragment: '#calm-election?step=150' });
+  const { session } = await openTestSession({ pool: pool(identity), fragment: '#calm-election?step=150' });
   await session.act({ type: 'request', node: 1, op: { type: 'put', key: 'x', value: '1' } });
   await stepOnWorkers(session, 60);
   await session.act({ type: 'crash', node: 1 });
   expect(running.size).toBe(4);
   const before = session.frame(session.store.getState().head).nodes[0];
 
-  const files = (await workerRoom(Promise.resolve({ ...identity, returning: true })).inspect(1, nodeConfig(DEFAULT_SETUP, 1))) as DiskFiles;
+  const files = (await workerPool(Promise.resolve({ ...identity, returning: true })).inspect(1, nodeConfig(DEFAULT_SETUP, 1))) as DiskFiles;
   expect(files.files.map(({ path }) => path.split('/')[0])).toContain('wal');
 
   await session.act({ type: 'restart', node: 1 });
@@ -158,11 +158,11 @@ test('a crash ends the worker, and a restart is a new one that reads its log fro
 });
 
 test('a disk exported from a worker, running or crashed, is the one that the same link gives in process', async () => {
-  const { session } = await openDesk({ room: room(), fragment: '#leader-crash?step=120' });
+  const { session } = await openTestSession({ pool: pool(), fragment: '#leader-crash?step=120' });
   await stepOnWorkers(session, 40);
   await session.act({ type: 'crash', node: 2 });
   expect(session.store.getState().storage).toBe('indexeddb');
-  const local = await openDesk({ fragment: await session.share() });
+  const local = await openTestSession({ fragment: await session.share() });
   expect(shown(local.session)).toEqual(shown(session));
   for (const node of [1, 2, 3, 4, 5]) {
     const files = await session.exportDisk(node);
@@ -174,7 +174,7 @@ test('a disk exported from a worker, running or crashed, is the one that the sam
 });
 
 test('a worker that fails is replaced, and the run goes on as if nothing had happened', async () => {
-  const { session } = await openDesk({ room: room() });
+  const { session } = await openTestSession({ pool: pool() });
   await stepOnWorkers(session, 30);
   const before = new Set(running);
   const [victim] = before;
@@ -191,25 +191,25 @@ test('a worker that fails is replaced, and the run goes on as if nothing had hap
 test('after a reload every database holds what the frames say is durable; one that was changed is found and made again', async () => {
   const identity = newIdentity();
   const storage = memoryStorage();
-  const first = await openDesk({ storage, room: room(identity), fragment: '#leader-crash?step=200' });
+  const first = await openTestSession({ storage, pool: pool(identity), fragment: '#leader-crash?step=200' });
   await first.session.act({ type: 'heal-all' });
   await stepOnWorkers(first.session, 40);
   await first.session.settled();
   first.session.dispose();
 
   const again = { ...identity, returning: true };
-  const second = await openDesk({ storage, room: room(again), fragment: first.address.read() });
+  const second = await openTestSession({ storage, pool: pool(again), fragment: first.address.read() });
   expect(shown(second.session)).toEqual(shown(first.session));
   expect(second.session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb' });
   await stepOnWorkers(second.session, 40);
   second.session.dispose();
 
   await deleteDatabase(databaseName(identity, 3));
-  const third = await openDesk({ storage, room: room(again), fragment: second.address.read() });
+  const third = await openTestSession({ storage, pool: pool(again), fragment: second.address.read() });
   expect(third.session.store.getState()).toMatchObject({ notice: { code: 'disk-gone', detail: '3' }, storage: 'indexeddb' });
   third.session.dispose();
 
-  const fourth = await openDesk({ storage, room: room(again), fragment: third.address.read() });
+  const fourth = await openTestSession({ storage, pool: pool(again), fragment: third.address.read() });
   expect(fourth.session.store.getState().notice).toBeNull();
   fourth.session.dispose();
 });

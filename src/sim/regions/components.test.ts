@@ -5,7 +5,7 @@ import { LocalRun } from '../local-run.ts';
 import { leaderOf } from '../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
 import { labRules } from './placement/rules.ts';
-import { inWeather } from './weather.testkit.ts';
+import { withRandomFaults } from './random-faults.testkit.ts';
 
 /** Six hibernating regions on four nodes. A round of either component is due every 40 ms. */
 const BOTH: ClusterSetup = {
@@ -111,5 +111,5 @@ test('replicas that leave a node and return do not end its support, but a restar
 });
 
 test.each([1, 2, 3])('random faults, splits and moves violate no property (seed %i)', (seed) => {
-  expect(inWeather(seed, 60, { hibernate: true, liveness: true, placement: true }, () => {}).broken).toBeUndefined();
+  expect(withRandomFaults(seed, 60, { hibernate: true, liveness: true, placement: true }, () => {}).broken).toBeUndefined();
 });

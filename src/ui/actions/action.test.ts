@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { RecordedSession } from '#session';
 import { leaderOf } from '#sim';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { EN, fetchChinese } from '#view/text';
 import { actionStatus, runAction } from './action.ts';
 import { NODE_MENU } from './node-actions.ts';
@@ -21,7 +21,7 @@ function contextOf(session, node, allows = () => true) {
 }
 
 async function electedCluster() {
-  const { session } = await openDesk({ fragment: '#calm-election?step=100' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=100' });
   const leader = leaderOf(contextOf(session).frame).id;
   return { session, leader, follower: leader === 1 ? 2 : 1 };
 }
@@ -90,7 +90,7 @@ test('a recording disables what would change the run, and nothing else', async (
 });
 
 test('the search does not open over a graded question', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const context = contextOf(session);
   const graded = { ...context, page: { isGradedLessonOpen: () => true } };
   expect([context, graded].map((each) => actionStatus(SHORTCUTS.palette, each))).toEqual(['enabled', 'not-applicable']);

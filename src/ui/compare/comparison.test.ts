@@ -5,7 +5,7 @@ import { leaderOf, Stops } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { randomRun } from '#testkit/scenario/transfer/random-run';
-import { memoryStorage, testRoom } from '#testkit/session/session';
+import { memoryStorage, testPool } from '#testkit/session/session';
 import { comparisonState } from '../state/comparison.ts';
 import { compare, framesShown, openCompared, outcomesOf, scenarioOf } from './comparison.testkit.ts';
 
@@ -51,8 +51,8 @@ describe('the first difference', () => {
   });
 
   test('does not exist if the rule never applies', async () => {
-    const desk = await compare(scenarioOf(CRASH), 'brokenRules M01');
-    expect([desk.comparison.difference(), (await outcomesOf(desk)).differs]).toEqual([undefined, false]);
+    const testSession = await compare(scenarioOf(CRASH), 'brokenRules M01');
+    expect([testSession.comparison.difference(), (await outcomesOf(testSession)).differs]).toEqual([undefined, false]);
   });
 });
 
@@ -75,18 +75,18 @@ describe('the outcomes', () => {
   });
 
   test('cover the same time', async () => {
-    const desk = await compare(scenarioOf(['when agreed: write-every 50ms', 'after 200ms: crash leader']), 'electionTick 600');
-    const outcome = await outcomesOf(desk);
-    expect(Math.abs(desk.session.now() - desk.second.now())).toBeLessThanOrEqual(1);
+    const testSession = await compare(scenarioOf(['when agreed: write-every 50ms', 'after 200ms: crash leader']), 'electionTick 600');
+    const outcome = await outcomesOf(testSession);
+    expect(Math.abs(testSession.session.now() - testSession.second.now())).toBeLessThanOrEqual(1);
     expect(outcome.lines.find(({ key }) => key === 'leaderless').differs).toBe(true);
   });
 
   const broken = PRESETS.filter(({ text }) => /^\s+brokenRules:/m.test(text) && !/^\s+regions:/m.test(text));
 
   test.each(broken.map(({ id }) => id))('of %s differ from those of correct Raft, which has no violation', async (id) => {
-    const desk = await openCompared({ fragment: `#${id}?versus=brokenRules` });
-    const { hasViolation, differs } = await outcomesOf(desk);
-    expect([hasViolation[1], differs, desk.comparison.difference() !== undefined]).toEqual([false, true, true]);
+    const testSession = await openCompared({ fragment: `#${id}?versus=brokenRules` });
+    const { hasViolation, differs } = await outcomesOf(testSession);
+    expect([hasViolation[1], differs, testSession.comparison.difference() !== undefined]).toEqual([false, true, true]);
   });
 });
 
@@ -94,8 +94,8 @@ describe('each side is the run that its scenario makes alone', () => {
   const CHANGES = ['preVote on', 'brokenRules M04', 'algorithm paper', 'voters 4', 'latency 20ms', 'without 2', 'electionSpread 0'];
   const move = fc.constantFrom('next', 'next', 'next', 'back', 'write', 'crash', 'undo', 'seek', 'play', 'outcome');
 
-  async function make(name, desk, draw) {
-    const { session, second, comparison, pass } = desk;
+  async function make(name, testSession, draw) {
+    const { session, second, comparison, pass } = testSession;
     if (name === 'next' || name === 'back') await session.stepToKeyEvent(name === 'next' ? 1 : -1);
     if (name === 'write') await session.act(WRITE);
     if (name === 'crash') await second.act({ type: 'crash', node: 1 + (draw % 4) });
@@ -103,7 +103,7 @@ describe('each side is the run that its scenario makes alone', () => {
     if (name === 'seek') await comparison.seek(draw % 2, draw % 150);
     if (name === 'outcome') await comparison.showOutcome();
     if (name === 'play') {
-      session.setPlay({ byMeaning: draw % 2 === 0 });
+      session.setPlay({ isAutoSpeed: draw % 2 === 0 });
       session.play();
       for (let picture = 0; picture < 20; picture += 1) await pass(50);
       session.pause();
@@ -117,10 +117,10 @@ describe('each side is the run that its scenario makes alone', () => {
       fc.constantFrom(...CHANGES),
       fc.array(move, { minLength: 6, maxLength: 12 }),
       async (seed, versus, moves) => {
-        const desk = await compare(randomRun(seed, {}, 8).scenario, versus);
-        const { session, comparison } = desk;
+        const testSession = await compare(randomRun(seed, {}, 8).scenario, versus);
+        const { session, comparison } = testSession;
         for (const [position, name] of moves.entries()) {
-          await make(name, desk, seed + position);
+          await make(name, testSession, seed + position);
           if (session.store.getState().versus === null) return;
           const shown = framesShown(comparison);
           const alone = comparison.sessions.map((each, side) => runScenario(each.scenario(), shown[side].number, WITH_PROGRAMS).last.hash);
@@ -169,14 +169,14 @@ describe('each side is the run that its scenario makes alone', () => {
 
 describe('going on', () => {
   test('a command goes to both runs, and Undo takes it from both', async () => {
-    const desk = await compare(scenarioOf(CRASH), 'preVote on');
-    await outcomesOf(desk);
-    await desk.session.act(WRITE);
-    await desk.session.idle();
-    expect(framesShown(desk.comparison).map(({ event }) => event.command)).toEqual([WRITE, WRITE]);
-    await desk.session.undo();
-    await desk.session.idle();
-    expect(desk.comparison.sessions.map(commands)).toEqual([
+    const testSession = await compare(scenarioOf(CRASH), 'preVote on');
+    await outcomesOf(testSession);
+    await testSession.session.act(WRITE);
+    await testSession.session.idle();
+    expect(framesShown(testSession.comparison).map(({ event }) => event.command)).toEqual([WRITE, WRITE]);
+    await testSession.session.undo();
+    await testSession.session.idle();
+    expect(testSession.comparison.sessions.map(commands)).toEqual([
       ['request', 'crash'],
       ['request', 'crash'],
     ]);
@@ -200,15 +200,15 @@ describe('going on', () => {
 
   test('a command goes to a branch too, and Undo takes it back', async () => {
     const branch = scenarioOf([CRASH[0], 'after 100ms: crash follower']);
-    const desk = await compare(scenarioOf(CRASH), await branchVersus(branch));
-    await outcomesOf(desk);
-    await desk.session.act(WRITE);
-    await desk.session.idle();
-    const copy = await openCompared({ fragment: await desk.session.share() });
+    const testSession = await compare(scenarioOf(CRASH), await branchVersus(branch));
+    await outcomesOf(testSession);
+    await testSession.session.act(WRITE);
+    await testSession.session.idle();
+    const copy = await openCompared({ fragment: await testSession.session.share() });
     expect(framesShown(copy.comparison).map(({ event }) => event.command)).toEqual([WRITE, WRITE]);
-    await desk.session.undo();
-    await desk.session.idle();
-    expect(desk.second.scenario().acts).toEqual(branch.acts);
+    await testSession.session.undo();
+    await testSession.session.idle();
+    expect(testSession.second.scenario().acts).toEqual(branch.acts);
   });
 
   test('the comparison ends with a notice when the omitted command is gone', async () => {
@@ -246,30 +246,30 @@ describe('going on', () => {
   });
 
   test('a link that is only viewed starts no worker', async () => {
-    const room = testRoom();
-    const desk = await openCompared({ fragment: '#leader-crash?versus=preVote+on', room });
-    await desk.comparison.showOutcome();
-    await desk.session.settled();
-    expect(desk.session.store.getState().storage).toBe('memory');
+    const pool = testPool();
+    const testSession = await openCompared({ fragment: '#leader-crash?versus=preVote+on', pool });
+    await testSession.comparison.showOutcome();
+    await testSession.session.settled();
+    expect(testSession.session.store.getState().storage).toBe('memory');
   });
 });
 
 describe('on a slide', () => {
   async function onSlide() {
-    const desk = await openCompared({ fragment: '#paper-figure-8?step=40' });
-    desk.session.setSlidePlace(40);
-    return desk;
+    const testSession = await openCompared({ fragment: '#paper-figure-8?step=40' });
+    testSession.session.setSlidePlace(40);
+    return testSession;
   }
 
   test.each([
     ['a comparison', ({ comparison }) => comparison.open('change commit-any-term')],
     ['a built-in comparison', ({ session }) => session.openAsChange('disruptive-returner', undefined, 'preVote on')],
   ])('Back to the slide ends %s', async (_, open) => {
-    const desk = await onSlide();
-    await open(desk);
-    await desk.session.idle();
-    await desk.session.backToSlide();
-    expect(desk.session.store.getState()).toMatchObject({ name: 'paper-figure-8', cursor: 40, versus: null, original: null });
+    const testSession = await onSlide();
+    await open(testSession);
+    await testSession.session.idle();
+    await testSession.session.backToSlide();
+    expect(testSession.session.store.getState()).toMatchObject({ name: 'paper-figure-8', cursor: 40, versus: null, original: null });
   });
 });
 
@@ -284,10 +284,10 @@ describe('links', () => {
     expect(numbers((await openCompared({ fragment: address.read(), storage })).comparison)).toEqual(shown);
   });
 
-  test.each([true, false])('the link of any paused picture opens both of its steps (Auto speed: %s)', async (byMeaning) => {
+  test.each([true, false])('the link of any paused picture opens both of its steps (Auto speed: %s)', async (isAutoSpeed) => {
     // The events of both runs happen at the same times. After a command, playback has to wait until they are computed.
     const { session, comparison, address, pass, draw } = await openCompared({ fragment: '#leader-crash?step=60&versus=checkQuorum+on' });
-    session.setPlay({ byMeaning });
+    session.setPlay({ isAutoSpeed });
     await session.act(WRITE);
     const checked = new Set();
     while (numbers(comparison)[0] < 130) {

@@ -4,26 +4,26 @@ import { readScenarioFile, runScenarioFile, type Scenario } from '#scenario';
 import type { Comparison, Session } from '#session';
 import { type Frame, mapPair, type Pair } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { type Desk, openDesk } from '#testkit/session/session';
+import { openTestSession, type TestSession } from '#testkit/session/session';
 import type { ComparedOutcome } from '#view/compare';
 import { EN } from '#view/text';
 import { cursorOf } from '../state/comparison.ts';
 import { comparisonFor } from './controller.ts';
 import { outcomesAt } from './outcomes.ts';
 
-export interface ComparedDesk extends Desk {
+export interface ComparedTestSession extends TestSession {
   readonly comparison: Comparison;
   readonly second: Session;
 }
 
 /** Building never waits for a timer. */
-const BREATH = { millis: () => 0, pause: () => Promise.resolve() };
+const SCHEDULER = { millis: () => 0, pause: () => Promise.resolve() };
 
-export async function openCompared(options: Parameters<typeof openDesk>[0] = {}): Promise<ComparedDesk> {
-  const desk = await openDesk({ breath: BREATH, ...options });
-  const comparison = await comparisonFor(desk.session, EN);
-  await desk.session.idle();
-  return { ...desk, comparison, second: comparison.sessions[1] };
+export async function openCompared(options: Parameters<typeof openTestSession>[0] = {}): Promise<ComparedTestSession> {
+  const testSession = await openTestSession({ scheduler: SCHEDULER, ...options });
+  const comparison = await comparisonFor(testSession.session, EN);
+  await testSession.session.idle();
+  return { ...testSession, comparison, second: comparison.sessions[1] };
 }
 
 export function scenarioOf(steps: readonly string[], cluster: readonly string[] = []): Scenario {
@@ -37,18 +37,18 @@ export function playedFile(source: string): Scenario {
   return runScenarioFile(read.file, WITH_PROGRAMS).scenario;
 }
 
-export async function compare(scenario: Scenario, versus: string): Promise<ComparedDesk> {
-  const desk = await openCompared();
-  await desk.session.openScenario(scenario, undefined);
-  await desk.comparison.open(versus);
-  return desk;
+export async function compare(scenario: Scenario, versus: string): Promise<ComparedTestSession> {
+  const testSession = await openCompared();
+  await testSession.session.openScenario(scenario, undefined);
+  await testSession.comparison.open(versus);
+  return testSession;
 }
 
 export function framesShown({ sessions }: Comparison): Pair<Frame> {
   return mapPair(sessions, (session) => session.frame(cursorOf(session)));
 }
 
-export async function outcomesOf({ comparison }: ComparedDesk): Promise<ComparedOutcome> {
+export async function outcomesOf({ comparison }: ComparedTestSession): Promise<ComparedOutcome> {
   // The first stop may be the harm.
   if (await comparison.showOutcome()) await comparison.showOutcome();
   return outcomesAt({ ...comparison.store.getState().runs, comparison }, mapPair(comparison.sessions, cursorOf), EN);

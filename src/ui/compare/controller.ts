@@ -49,8 +49,8 @@ function finderOf(sessions: Pair<Session>, alignment: Alignment, hasEnded: Pair<
   const runs = mapPair(sessions, (session, side) => {
     const lastCommand = framesOfActs(session.scenario());
     const earliest = (): number => {
-      const { scenes, tells } = scenesOf(session);
-      return Math.max(lastCommand, scenes.findLast(({ frame }) => frame <= tells)?.frame ?? 0);
+      const { scenes, lastDescribedFrame } = scenesOf(session);
+      return Math.max(lastCommand, scenes.findLast(({ frame }) => frame <= lastDescribedFrame)?.frame ?? 0);
     };
     return { run: runWithoutScenes(session), earliest, hasEnded: hasEnded[side] };
   });

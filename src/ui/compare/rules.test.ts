@@ -20,7 +20,7 @@ function marksAtHarm({ comparison }, side) {
   return harmMarks(comparison.sessions.map(runWithoutScenes), frames, side, subject, []);
 }
 
-const struckOut = (desk) => marksOf(marksAtHarm(desk, 1), 'lost').map(({ node, entries }) => [node, entries[0].index]);
+const struckOut = (testSession) => marksOf(marksAtHarm(testSession, 1), 'lost').map(({ node, entries }) => [node, entries[0].index]);
 
 test.each(ADDRESSABLE_RULES)('$id opens at its harm, goes by scene from the start, and has a link to each scene', async (rule) => {
   const { session, comparison } = await openCompared({ fragment: ruleAddress(rule) });
@@ -70,8 +70,10 @@ test('the second run of removed-servers gets the write at its time', async () =>
 });
 
 test('both sides show the client of the write that one of them loses', async () => {
-  const desk = await openCompared({ fragment: '#rule-commit-majority' });
-  const requests = [0, 1].map((side) => marksOf(marksAtHarm(desk, side), 'request').map(({ call, state }) => [call.op.value, state]));
+  const testSession = await openCompared({ fragment: '#rule-commit-majority' });
+  const requests = [0, 1].map((side) =>
+    marksOf(marksAtHarm(testSession, side), 'request').map(({ call, state }) => [call.op.value, state]),
+  );
   expect(requests).toEqual([[['1', 'waiting']], [['1', 'lost']]]);
 });
 
@@ -94,19 +96,23 @@ test('in an embed, Back returns from several rules to the user’s run as it was
 
 describe('Outcome', () => {
   async function atHarm(fragment) {
-    const desk = await openCompared({ fragment });
-    expect(await desk.comparison.showOutcome()).toBe(true);
-    const outcome = outcomesAt({ ...desk.comparison.store.getState().runs, comparison: desk.comparison }, numbers(desk.comparison), EN);
-    return { ...desk, sentences: outcome.contrast.sentences.map(({ text }) => text) };
+    const testSession = await openCompared({ fragment });
+    expect(await testSession.comparison.showOutcome()).toBe(true);
+    const outcome = outcomesAt(
+      { ...testSession.comparison.store.getState().runs, comparison: testSession.comparison },
+      numbers(testSession.comparison),
+      EN,
+    );
+    return { ...testSession, sentences: outcome.contrast.sentences.map(({ text }) => text) };
   }
 
   test('of Figure 8 first stops where x=2 is overwritten, and then goes on', async () => {
-    const desk = await atHarm('#paper-figure-8?versus=change+commit-any-term');
-    expect(desk.sentences).toEqual(['No violation.', expect.stringMatching(/write is lost: x=2\.$/)]);
-    expect(struckOut(desk)).toEqual([[desk.comparison.harm().subject.node, 2]]);
-    const [step] = numbers(desk.comparison);
-    expect(await desk.comparison.showOutcome()).toBe(false);
-    expect(numbers(desk.comparison)[0]).toBeGreaterThan(step);
+    const testSession = await atHarm('#paper-figure-8?versus=change+commit-any-term');
+    expect(testSession.sentences).toEqual(['No violation.', expect.stringMatching(/write is lost: x=2\.$/)]);
+    expect(struckOut(testSession)).toEqual([[testSession.comparison.harm().subject.node, 2]]);
+    const [step] = numbers(testSession.comparison);
+    expect(await testSession.comparison.showOutcome()).toBe(false);
+    expect(numbers(testSession.comparison)[0]).toBeGreaterThan(step);
   });
 
   test('of Figure 9 stops while node 5 leads without x=1', async () => {
@@ -127,9 +133,9 @@ describe('Outcome', () => {
 });
 
 test('two diagrams fold their common beginning, share their columns, and mark the deciding event', async () => {
-  const desk = await openCompared({ fragment: '#minority-partition?versus=checkQuorum+on' });
-  await outcomesOf(desk);
-  const diagrams = diagramsOf({ ...desk.comparison.store.getState().runs, comparison: desk.comparison }, EN, {});
+  const testSession = await openCompared({ fragment: '#minority-partition?versus=checkQuorum+on' });
+  await outcomesOf(testSession);
+  const diagrams = diagramsOf({ ...testSession.comparison.store.getState().runs, comparison: testSession.comparison }, EN, {});
   const layouts = diagrams.map((diagram) =>
     layOut(diagram, gridOf({ ...gridShape(diagram, 'order', false), room: 200 }), EN, { axis: 'order', density: 'natural', stretch: 1 }),
   );
@@ -145,6 +151,6 @@ test('two diagrams fold their common beginning, share their columns, and mark th
 });
 
 test('a write that a crash has lost is marked at its client', async () => {
-  const desk = await openCompared({ fragment: '#rule-fsync' });
-  expect(marksOf(marksAtHarm(desk, 1), 'request').map(({ state }) => state)).toEqual(['lost']);
+  const testSession = await openCompared({ fragment: '#rule-fsync' });
+  expect(marksOf(marksAtHarm(testSession, 1), 'request').map(({ state }) => state)).toEqual(['lost']);
 });

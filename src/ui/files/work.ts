@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useText } from '../session-context.tsx';
 
-interface Said {
+interface WorkStatus {
   readonly text: string;
   readonly bad: boolean;
   /** The message is about a file of a later version. */
@@ -10,7 +10,7 @@ interface Said {
 }
 
 export interface Work {
-  readonly said: Said | undefined;
+  readonly said: WorkStatus | undefined;
   readonly busy: boolean;
   say(text: string, bad?: boolean, offersUpdate?: boolean): void;
   run(task: (stop: AbortSignal) => Promise<void>): Promise<void>;
@@ -19,7 +19,7 @@ export interface Work {
 
 export function useWork(): Work {
   const { failed } = useText().exports.file;
-  const [said, setSaid] = useState<Said>();
+  const [said, setSaid] = useState<WorkStatus>();
   const [busy, setBusy] = useState(false);
   const running = useRef<AbortController>(undefined);
   const stop = useCallback(() => running.current?.abort(), []);

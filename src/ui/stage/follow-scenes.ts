@@ -39,7 +39,7 @@ export function useFollowScenes(): void {
         if (runId !== before.runId) return;
         // Scenes describe one run, so they do not direct a comparison.
         if (versus !== null) return;
-        if (view === null || cursor === before.cursor || cursor > scenesOf(session).tells) return;
+        if (view === null || cursor === before.cursor || cursor > scenesOf(session).lastDescribedFrame) return;
         if (endsChoice(view, scriptedView(session, before.cursor), scriptedView(session, cursor))) endViewChoice(session);
       }),
     [session],

@@ -4,12 +4,12 @@ import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand';
 import { presetScenario } from '#scenario';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { useCausality } from './causality.ts';
 import { SessionContext, StoreContext } from './context/use-session.ts';
 
 test('a stage that lags behind the run gets the same index as a panel', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.openScenario(presetScenario('calm-election', undefined), 20);
   const state = session.store.getState();
   const indexAt = (head) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import '#testkit/page-features';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { stepBy } from '../actions/time/step-kind.ts';
 import { giveCommand } from './allowed-commands.ts';
 import { toggleMoreDetail } from './layout.ts';
@@ -11,7 +11,7 @@ const READ = { type: 'request', node: 1, op: { type: 'get', key: 'x' } };
 const TYPED = { type: 'run', node: 1, line: 'etcdctl get x' };
 
 async function playsAfter(prepare, command = WRITE, fragment = '#calm-election?step=60') {
-  const { session } = await openDesk({ fragment });
+  const { session } = await openTestSession({ fragment });
   await prepare(session);
   await session.idle();
   expect(await giveCommand(session, command)).toBe(true);

@@ -1,15 +1,15 @@
 import { expect, test, vi } from 'vitest';
 import { RecordedSession } from '#session';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { runState, sessionState } from './run-state.ts';
 
 const zoom = runState({ factor: 1 });
 
-async function zoomedDesk() {
-  const desk = await openDesk({ fragment: '#leader-crash?step=30' });
-  zoom.set(desk.session, { factor: 2 });
-  desk.session.select({ type: 'node', node: 5 });
-  return desk;
+async function zoomedSession() {
+  const testSession = await openTestSession({ fragment: '#leader-crash?step=30' });
+  zoom.set(testSession.session, { factor: 2 });
+  testSession.session.select({ type: 'node', node: 5 });
+  return testSession;
 }
 
 test.each([
@@ -19,9 +19,9 @@ test.each([
   ['a file or a lesson', ({ session }) => session.openScenario({ ...session.scenario(), name: 'mine' }, 3)],
   ['another seed', ({ session }) => session.reseed(99)],
 ])('opening a run by %s resets its state, and so do undo and redo across the opening', async (_way, open) => {
-  const desk = await zoomedDesk();
-  const { session } = desk;
-  for (const change of [() => open(desk), () => session.undo(), () => session.redo()]) {
+  const testSession = await zoomedSession();
+  const { session } = testSession;
+  for (const change of [() => open(testSession), () => session.undo(), () => session.redo()]) {
     zoom.set(session, { factor: 2 });
     session.select({ type: 'node', node: 2 });
     await change();
@@ -31,7 +31,7 @@ test.each([
 });
 
 test('commands, undo, redo, seeking, branches and an unreadable link keep the state', async () => {
-  const { session } = await zoomedDesk();
+  const { session } = await zoomedSession();
   await session.act({ type: 'crash', node: 1 });
   await session.undo();
   await session.redo();
@@ -43,7 +43,7 @@ test('commands, undo, redo, seeking, branches and an unreadable link keep the st
 });
 
 test('a recorded session has its own state', async () => {
-  const { session } = await zoomedDesk();
+  const { session } = await zoomedSession();
   const recorded = new RecordedSession({ name: 'real', setup: session.setup(), frames: [session.frame(0)] }, () => () => {});
   expect(zoom.get(recorded).factor).toBe(1);
   zoom.set(recorded, { factor: 3 });
@@ -52,7 +52,7 @@ test('a recorded session has its own state', async () => {
 });
 
 test('carried-over fields and session state survive another run, and subscribers hear of the reset', async () => {
-  const { session } = await zoomedDesk();
+  const { session } = await zoomedSession();
   const options = runState({ zoom: 1, seenIn: '' }, (_state, open) => ({ seenIn: open.scenario().name }));
   const heartbeats = sessionState({ shown: false });
   options.set(session, { zoom: 4 });

@@ -20,7 +20,7 @@ import { commandText } from '../step/commands.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 /** What one run says; `same`: the other says it too. */
-export interface Said<T> {
+export interface ComparedValue<T> {
   readonly ours: T;
   readonly theirs: T;
   readonly same: boolean;
@@ -28,10 +28,10 @@ export interface Said<T> {
 
 export interface NodeComparison {
   readonly id: NodeId;
-  readonly role: Said<Role | undefined>;
-  readonly term: Said<Term>;
-  readonly commit: Said<Index>;
-  readonly last: Said<EntryId>;
+  readonly role: ComparedValue<Role | undefined>;
+  readonly term: ComparedValue<Term>;
+  readonly commit: ComparedValue<Index>;
+  readonly last: ComparedValue<EntryId>;
   /** From here on the logs hold other entries, or one has none; undefined: they hold the same. */
   readonly logsPart: Index | undefined;
   /** Terms of the entries from there on. */
@@ -40,9 +40,9 @@ export interface NodeComparison {
 
 export interface Comparison {
   /** 0 = nobody. */
-  readonly leader: Said<NodeId>;
-  readonly term: Said<Term>;
-  readonly commit: Said<Index>;
+  readonly leader: ComparedValue<NodeId>;
+  readonly term: ComparedValue<Term>;
+  readonly commit: ComparedValue<Index>;
   readonly nodes: readonly NodeComparison[];
 }
 
@@ -81,7 +81,7 @@ function compareNodes(id: NodeId, ours: NodeView | undefined, theirs: NodeView |
   };
 }
 
-function said<T extends number | string | undefined>(ours: T, theirs: T): Said<T> {
+function said<T extends number | string | undefined>(ours: T, theirs: T): ComparedValue<T> {
   return { ours, theirs, same: ours === theirs };
 }
 

@@ -4,7 +4,7 @@ import { presetSource, readScenarioFile, runScenarioFile } from '#scenario';
 import { DAMAGE_PLACES, nodeOf } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { lastEntries, survivingLog } from '../core/survivors.ts';
 import { entryOf, slotsOf } from '../view/slots.ts';
 import { diskHistory } from './history.ts';
@@ -17,7 +17,7 @@ function historyOf(session, node) {
 
 async function open(file) {
   const { scenario, frames, beats } = runScenarioFile(file, WITH_PROGRAMS);
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.openScenario(scenario, frames.length - 1);
   return { session, beats };
 }

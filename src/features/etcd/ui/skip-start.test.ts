@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { lastIndexOf, leaderOf } from '#sim';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { skipStart } from './skip-start.ts';
 
 async function runLine(session, node, line) {
@@ -10,10 +10,10 @@ async function runLine(session, node, line) {
 }
 
 async function openNewCluster(seed) {
-  const desk = await openDesk({ fragment: '#etcd-put', breath: { millis: () => 0, pause: () => Promise.resolve() } });
-  await desk.session.openScenario({ ...desk.session.scenario(), name: 'new', seed, acts: [] }, undefined);
-  desk.session.setPlay({ byMeaning: true });
-  return desk;
+  const testSession = await openTestSession({ fragment: '#etcd-put', scheduler: { millis: () => 0, pause: () => Promise.resolve() } });
+  await testSession.session.openScenario({ ...testSession.session.scenario(), name: 'new', seed, acts: [] }, undefined);
+  testSession.session.setPlay({ isAutoSpeed: true });
+  return testSession;
 }
 
 const shownFrame = (session) => session.frame(session.store.getState().cursor);
@@ -29,9 +29,9 @@ async function put({ session, pass }, revision) {
 }
 
 test.each([1, 2, 3, 4])('with seed %i, a new cluster answers its first put about as soon as its second', async (seed) => {
-  const desk = await openNewCluster(seed);
-  const first = await put(desk, 2);
-  const second = await put(desk, 3);
+  const testSession = await openNewCluster(seed);
+  const first = await put(testSession, 2);
+  const second = await put(testSession, 3);
   expect(first.entries).toBe(1);
   expect(first.seconds).toBeLessThan(1.5 * second.seconds);
 });

@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { Frame, FrameNumber, VirtualTime } from '#sim';
 import { nodeAt } from '../core/index.ts';
-import type { Told } from './history.ts';
+import type { TerminalEvent } from './history.ts';
 
 interface Try {
   readonly node: NodeId;
@@ -46,12 +46,12 @@ export function commandName(line: string): string {
 }
 
 /** A record without a fact is a crash, which ends all of its member's commands. */
-function endsJob({ fact }: Told, job: number): boolean {
+function endsJob({ fact }: TerminalEvent, job: number): boolean {
   return fact === undefined || (fact.type === 'JobEnded' && fact.job === job);
 }
 
 /** The command that was typed last, as long as its way can be seen. */
-export function typedLast(told: readonly Told[], frame: Frame, frameAt: (number: FrameNumber) => Frame) {
+export function typedLast(told: readonly TerminalEvent[], frame: Frame, frameAt: (number: FrameNumber) => Frame) {
   const until = told.findLastIndex((each) => each.frame <= frame.number);
   const from = told.findLastIndex(({ fact }, i) => i <= until && fact?.type === 'JobStarted');
   const { node = 0, fact } = told[from] ?? {};
@@ -72,7 +72,7 @@ export function typedLast(told: readonly Told[], frame: Frame, frameAt: (number:
 }
 
 /** One for each endpoint, the last try at it. Empty: no client is on its way at this frame. */
-export function clientWay(told: readonly Told[], frame: Frame, frameAt: (number: FrameNumber) => Frame): readonly Try[] {
+export function clientWay(told: readonly TerminalEvent[], frame: Frame, frameAt: (number: FrameNumber) => Frame): readonly Try[] {
   const typed = typedLast(told, frame, frameAt);
   // Who has one endpoint tells nothing of its way.
   if (typed !== undefined && !typed.hasSeveral)

@@ -5,19 +5,19 @@ import { ClusterHistory } from './cluster-history.ts';
 
 const TERMINAL_FACTS = ['JobStarted', 'Printed', 'JobWaits', 'JobInput', 'JobEnded', 'EndpointTried'] as const;
 
-type Said = Extract<Frame['facts'][number], { readonly type: (typeof TERMINAL_FACTS)[number] }>;
+type TerminalFact = Extract<Frame['facts'][number], { readonly type: (typeof TERMINAL_FACTS)[number] }>;
 
-export interface Told {
+export interface TerminalEvent {
   readonly frame: FrameNumber;
   readonly node: NodeId;
   /** Undefined: the machine has crashed or lost its disk, and its terminal has ended. */
-  readonly fact: Said | undefined;
+  readonly fact: TerminalFact | undefined;
 }
 
 export interface EtcdHistory {
   /** The last frame that was looked at. */
   readonly last: Frame;
-  readonly told: readonly Told[];
+  readonly told: readonly TerminalEvent[];
   /** By `NodeView.cluster`. Extending the history changes them in place. */
   readonly clusters: Map<number, ClusterHistory>;
   /** The stores of members that were restored from another backup than their cluster's first member, by cluster and machine. */
@@ -36,7 +36,7 @@ export function extendEtcdHistory(
   const known = stillTrue(history, frameAt, end);
   if (known?.last === end) return known;
   const before = known ?? { told: [], clusters: new Map(), divergent: new Map(), lastClusters: new Map() };
-  const told: Told[] = [];
+  const told: TerminalEvent[] = [];
   for (let number = known === undefined ? 0 : known.last.number + 1; number <= end.number; number += 1) {
     const frame = frameAt(number);
     followCluster(before, frame);
@@ -79,7 +79,7 @@ function followCluster({ clusters, divergent, lastClusters }: Omit<EtcdHistory, 
   cluster.follow(node, frame);
 }
 
-function* toldIn({ number, event, facts }: Frame): Generator<Told> {
+function* toldIn({ number, event, facts }: Frame): Generator<TerminalEvent> {
   if (!('node' in event)) return;
   const { node } = event;
   for (const fact of facts) {
@@ -88,6 +88,6 @@ function* toldIn({ number, event, facts }: Frame): Generator<Told> {
   }
 }
 
-function isSaid(fact: { readonly type: string }): fact is Said {
+function isSaid(fact: { readonly type: string }): fact is TerminalFact {
   return TERMINAL_FACTS.some((type) => type === fact.type);
 }

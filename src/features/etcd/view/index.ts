@@ -2,7 +2,7 @@
 
 export { addressOf, clientWay, typedLast } from './client-way.ts';
 export type { Recovery, Write } from './cluster-history.ts';
-export type { EtcdHistory, Told } from './history.ts';
+export type { EtcdHistory, TerminalEvent } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
 export { extendDeadlines } from './lease-deadlines.ts';
 export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } from './member-logs.ts';

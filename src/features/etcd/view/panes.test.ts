@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { lastActiveMember, shownMembers, type Told } from './index.ts';
+import { lastActiveMember, shownMembers, type TerminalEvent } from './index.ts';
 
 /** Builds a history with one frame per item. A command without output keeps running. */
-function history(...commands: readonly (readonly [node: number, line: string, output?: string])[]): readonly Told[] {
-  return commands.flatMap(([node, line, text], i): Told[] => {
+function history(...commands: readonly (readonly [node: number, line: string, output?: string])[]): readonly TerminalEvent[] {
+  return commands.flatMap(([node, line, text], i): TerminalEvent[] => {
     const [frame, job] = [i + 1, i + 1];
-    const started: Told = { frame, node, fact: { type: 'JobStarted', job, line } };
+    const started: TerminalEvent = { frame, node, fact: { type: 'JobStarted', job, line } };
     if (text === undefined) return [started];
     return [
       started,

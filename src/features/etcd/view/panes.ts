@@ -1,7 +1,7 @@
 /** Decides whose terminals the etcd view shows. */
 import type { NodeId } from '#raft';
 import type { Command, FrameNumber } from '#sim';
-import type { Told } from './history.ts';
+import type { TerminalEvent } from './history.ts';
 import { hasTable } from './table.ts';
 import { commandBlocks, terminalAt } from './terminal.ts';
 
@@ -9,7 +9,7 @@ import { commandBlocks, terminalAt } from './terminal.ts';
 const RECENT_COMMANDS = 3;
 
 /** Returns the member at which something was last typed or printed. */
-export function lastActiveMember(told: readonly Told[], until: FrameNumber): NodeId | undefined {
+export function lastActiveMember(told: readonly TerminalEvent[], until: FrameNumber): NodeId | undefined {
   return told.findLast(({ frame, fact }) => frame <= until && (fact?.type === 'JobStarted' || fact?.type === 'Printed'))?.node;
 }
 
@@ -17,7 +17,7 @@ export function lastActiveMember(told: readonly Told[], until: FrameNumber): Nod
  * Returns at most `most` members, ascending: the chosen one, and those with a running or recent command.
  * If the chosen member has just printed a table, only running commands take room away from it.
  */
-export function shownMembers(told: readonly Told[], until: FrameNumber, chosen: NodeId, most: number): readonly NodeId[] {
+export function shownMembers(told: readonly TerminalEvent[], until: FrameNumber, chosen: NodeId, most: number): readonly NodeId[] {
   const past = told.filter(({ frame, fact }) => frame <= until && (fact?.type === 'JobStarted' || fact?.type === 'Printed'));
   const recent = past.filter(({ fact }) => fact?.type === 'JobStarted').slice(-RECENT_COMMANDS);
   const newest = commandBlocks(terminalAt(told, chosen, until).parts).at(-1);

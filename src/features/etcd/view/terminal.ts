@@ -3,7 +3,7 @@
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
 import { completionsOf, NOTE_PREFIX } from '../core/index.ts';
-import type { Told } from './history.ts';
+import type { TerminalEvent } from './history.ts';
 
 export interface TerminalPart {
   /** `interrupted`: by Ctrl-C. `input`: a line that a running command has read. `restart`: the machine crashed, and its commands have ended. */
@@ -51,7 +51,7 @@ function withSources(parts: readonly JobPart[]): readonly TerminalPart[] {
 }
 
 /** A finished command has its output under it. A running one, such as a watch, prints at the end. */
-export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNumber): TerminalView {
+export function terminalAt(told: readonly TerminalEvent[], member: NodeId, until: FrameNumber): TerminalView {
   const parts: JobPart[] = [];
   let running: readonly number[] = [];
   const reading = new Set<number>();

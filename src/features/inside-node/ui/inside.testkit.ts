@@ -2,7 +2,7 @@
 import type { Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { EN } from '#view/text';
 import { machineOf } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
@@ -25,7 +25,7 @@ export function substepsOf(session: Session, number: FrameNumber) {
 }
 
 export async function openInside(scenario: Scenario, head: FrameNumber) {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.openScenario(scenario, head);
   return { session, substepsAt: (number: FrameNumber) => substepsOf(session, number) };
 }

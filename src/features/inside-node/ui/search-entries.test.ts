@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { playedPreset } from '#testkit/scenario/played-preset';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { machineOf } from '../core/index.ts';
 import { NAMES_EN } from '../text/en/names.ts';
 import { identifiersIn } from '../view/etcd-aliases.ts';
@@ -53,7 +53,7 @@ const SHOWN_AS: Readonly<Record<string, string>> = {
 };
 
 test.each(ROWS)('$name opens a step that shows it', async ({ name, preset, step, node, substep }) => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await SEARCH_ENTRIES.find((entry) => entry.name === name)?.open(session);
   const { cursor, view } = session.store.getState();
   expect([session.scenario().name, cursor]).toEqual([preset, step]);
@@ -90,7 +90,7 @@ test('the manual lists every name in the same order', () => {
 });
 
 test.each(['0', 'x', '-1'])('a link with substep=%s opens its step, with a notice', async (value) => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.openLink(`inside-write?step=29&substep=${value}`);
   expect(session.store.getState()).toMatchObject({ cursor: 29, substep: null, notice: { code: 'link.left-out' } });
   session.dispose();

@@ -7,8 +7,8 @@ import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
 import { copyText, LONG_LINK, momentAddress, QrCode } from '#ui/kit/links.ts';
 import type { DeckPart, DeckPlace } from '#ui/kit/slides.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import type { HallScene } from './hall.ts';
 import styles from './present.module.css';
+import type { PresentedStop } from './presented-lesson.ts';
 
 /** Characters of a link that somebody may want to read, or to type. */
 const READABLE = 240;
@@ -80,7 +80,7 @@ function usesCards(part: DeckPart): boolean {
 type Offer = 'code' | 'hands';
 
 /** The voting card is offered with the first question that needs it. */
-export function cardOffer({ run, step, isAsked, isAtStop }: HallScene, place: DeckPlace | undefined): Offer | undefined {
+export function cardOffer({ run, step, isAsked, isAtStop }: PresentedStop, place: DeckPlace | undefined): Offer | undefined {
   const isFirst = isAsked && isAtStop && step === run.steps.find(({ question }) => question?.choices[0]?.node === 0);
   if (!isFirst || place?.deck.parts.slice(0, place.position).some(usesCards)) return undefined;
   return isLocalAddress(cardAddress()) ? 'hands' : 'code';

@@ -5,15 +5,15 @@ import { titleOf } from '#ui/kit/lesson.ts';
 import { useRunTitle } from '#ui/kit/run.ts';
 import { deckPlaceOf } from '#ui/kit/slides.ts';
 import { useText } from '#ui/session-context.tsx';
-import { useHallScene } from './hall.ts';
 import styles from './present.module.css';
+import { usePresentedStop } from './presented-lesson.ts';
 
 export function Footer(): ReactNode {
   const text = useText();
   const route = useRoute();
   // A story belongs to the part that it covers.
   const place = deckPlaceOf(route.covered ?? route);
-  const lesson = useHallScene()?.run;
+  const lesson = usePresentedStop()?.run;
   const runTitle = useRunTitle();
   if (place === undefined) return <p className={styles.footer}>{lesson === undefined ? runTitle : titleOf(text, lesson)}</p>;
   const { deck, position } = place;

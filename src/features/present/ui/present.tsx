@@ -10,19 +10,19 @@ import { useText } from '#ui/session-context.tsx';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
 import { ComparedOr } from './compared-or.tsx';
 import { Footer } from './footer.tsx';
-import { asksQuestions, STOPS, useHall, useHallScene, usePresentedLesson } from './hall.ts';
-import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
 import { LinkNotice } from './link-notice.tsx';
 import { NextExperiment } from './next-experiment.tsx';
 import styles from './present.module.css';
+import { asksQuestions, STOPS, usePresentation, usePresentedLesson, usePresentedStop } from './presented-lesson.ts';
 import { PresenterControls } from './presenter-controls.tsx';
 import { SceneWords } from './scene-words.tsx';
-import { BEATS } from './show.ts';
+import { SCENES } from './show.ts';
 import { Slide } from './slide.tsx';
 import { useSlideStories } from './slide-stories.ts';
 import { useSpeaker } from './speaker.ts';
-import { STORY } from './story-road.ts';
+import { StopWords } from './stop-words.tsx';
+import { STORY } from './story-navigator.ts';
 import { useIsPointerResting } from './use-pointer-rest.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
@@ -46,17 +46,17 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   const part = place?.deck.parts[place.position];
   const hasRun = part === undefined || part.type === 'lesson';
   useShowScene({ isHidden: !hasRun, playsAfterCommands: false });
-  const failure = useHall();
+  const failure = usePresentation();
   useSlide(lesson === null && place === undefined ? 'playhead' : undefined);
   const isFreePlay = useIsFreePlay();
-  const roadOfRun = useComparison()?.story === undefined ? BEATS : STORY;
-  const show = useShow(useSlideStories(lesson === null && place === undefined ? roadOfRun : STOPS), hasRun);
+  const runNavigator = useComparison()?.story === undefined ? SCENES : STORY;
+  const show = useShow(useSlideStories(lesson === null && place === undefined ? runNavigator : STOPS), hasRun);
   const speaker = useSpeaker(show, place);
   usePresenterKeys(show, speaker.open);
   useContrast(show.contrast);
   const still = useIsPointerResting();
   // A lesson in Manual plays by itself from stop to stop.
-  const isManual = useIsManual() && hasRun && lesson === null && roadOfRun === BEATS;
+  const isManual = useIsManual() && hasRun && lesson === null && runNavigator === SCENES;
   const showsControls = !still || isManual || isFreePlay || speaker.blocked;
   const root = useRef<HTMLElement>(null);
   useEffect(() => focusContent(root.current), []);
@@ -112,12 +112,12 @@ function RunSlide({ hasSpeakerWindow }: { readonly hasSpeakerWindow: boolean }):
 
 /** Shows no picture until the lesson's run is open, because the session still holds the previous one. */
 function LessonSlide({ place }: { readonly place: DeckPlace | undefined }): ReactNode {
-  const scene = useHallScene();
+  const scene = usePresentedStop();
   const offer = scene && cardOffer(scene, place);
   return (
     <>
       <ComparedOr isAuthored={scene?.isAtStop !== false}>
-        <HallWords />
+        <StopWords />
       </ComparedOr>
       <div className={styles.picture} data-offer={offer}>
         {scene !== undefined && <Slide />}

@@ -8,10 +8,10 @@ import { closingStory, deckPlaceOf, stepPresentedProof } from '#ui/kit/slides.ts
 import { useComparison } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
 import type { Catalogue } from '#view/text';
-import { isAtLastStop } from './hall.ts';
 import { currentPresentation } from './presentation.ts';
-import type { Road } from './show.ts';
-import { coversSlide } from './story-road.ts';
+import { isAtLastStop } from './presented-lesson.ts';
+import type { SceneNavigator } from './show.ts';
+import { coversSlide } from './story-navigator.ts';
 
 /** Opens the next part as soon as a closing story has ended, so that the class does not see the last screen again. */
 function useLeavingAfterStory(): void {
@@ -24,19 +24,19 @@ function useLeavingAfterStory(): void {
 }
 
 /** Goes back by one screen. That is the harm of a closing story if the previous press has left it. */
-async function goBack(session: Session, text: Catalogue, road: Road): Promise<void> {
+async function goBack(session: Session, text: Catalogue, sceneNavigator: SceneNavigator): Promise<void> {
   const { leftAfterStory } = currentPresentation();
   currentPresentation().leftAfterStory = undefined;
-  await road.previous(session);
+  await sceneNavigator.previous(session);
   const place = deckPlaceOf(currentRoute());
   const rule = closingStory(place?.deck.parts[place.position]);
   if (rule === undefined || place?.position !== leftAfterStory) return;
-  await road.ready(session);
+  await sceneNavigator.ready(session);
   await openRule(session, text, rule, 'harm');
 }
 
-/** Returns a road that goes through a slide's stories before it follows `road`. */
-export function useSlideStories(road: Road): Road {
+/** Returns a navigator that goes through a slide's stories before it follows `sceneNavigator`. */
+export function useSlideStories(sceneNavigator: SceneNavigator): SceneNavigator {
   const text = useText();
   const shownRule = useComparison()?.rule;
   useEffect(() => {
@@ -48,7 +48,7 @@ export function useSlideStories(road: Road): Road {
       const route = currentRoute();
       const rule = nextStory(deckPlaceOf(route));
       currentPresentation().leftAfterStory = undefined;
-      if (rule === undefined || !isAtLastStop(session)) return road.next(session);
+      if (rule === undefined || !isAtLastStop(session)) return sceneNavigator.next(session);
       if (stepPresentedProof(1)) return;
       await openRule(session, text, rule, 'situation');
       // A story that fails to load must not hold up the lecture.
@@ -57,10 +57,10 @@ export function useSlideStories(road: Road): Road {
     // This takes back one press too many. Going further back leaves out the stories.
     const previous = async (session: Session): Promise<void> => {
       const rule = finishedStory(deckPlaceOf(currentRoute()));
-      await (rule === undefined ? goBack(session, text, road) : openRule(session, text, rule, 'harm'));
+      await (rule === undefined ? goBack(session, text, sceneNavigator) : openRule(session, text, rule, 'harm'));
     };
-    return { ...road, next, previous };
-  }, [road, text]);
+    return { ...sceneNavigator, next, previous };
+  }, [sceneNavigator, text]);
 }
 
 /** Goes to the next proof on the slide, or else past the slide's stories: to the pictures that wait for them, or to the next part. */

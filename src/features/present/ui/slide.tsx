@@ -7,10 +7,10 @@ import { useScene, useScenes } from '#ui/kit/run.ts';
 import { slideLayoutOf } from '#ui/kit/slides.ts';
 import { Stage } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState } from '#ui/session-context.tsx';
-import { useHallScene } from './hall.ts';
+import { usePresentedStop } from './presented-lesson.ts';
 
 export function Slide(): ReactNode {
-  const lesson = useHallScene();
+  const lesson = usePresentedStop();
   const ownScenes = useScenes().scenes;
   const ownScene = useScene(useFrame().number).scene;
   const scenes = lesson?.run.steps ?? ownScenes;

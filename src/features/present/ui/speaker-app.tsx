@@ -68,7 +68,7 @@ function Speaker() {
         )}
       </div>{' '}
       <section>
-        <h2>{words.nextBeat}</h2>
+        <h2>{words.nextSlide}</h2>
         <p className={styles.notes}>{news.next === '' ? words.noNext : news.next}</p>
         {news.preview !== undefined && <NextPicture json={news.preview} />}
       </section>

@@ -9,16 +9,16 @@ import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerL
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
 import { titleOf, usePartRun } from '#ui/kit/lesson.ts';
 import { sceneHeadline } from '#ui/kit/rules.ts';
-import { describeStep, onPresetBeats } from '#ui/kit/run.ts';
+import { describeStep, onPresetScenes } from '#ui/kit/run.ts';
 import { type DeckPlace, deckPlaceOf } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import { useSession, useText } from '#ui/session-context.tsx';
 import type { Catalogue } from '#view/text';
-import { hallScene, isTextSlide, onHall } from './hall.ts';
 import { playbackWords } from './playback-words.ts';
 import { currentPresentation } from './presentation.ts';
-import { currentBeat } from './show.ts';
-import { coversSlide } from './story-road.ts';
+import { isTextSlide, onPresentationChange, presentedStop } from './presented-lesson.ts';
+import { currentScene } from './show.ts';
+import { coversSlide } from './story-navigator.ts';
 import { upcomingSlide } from './upcoming.ts';
 import type { Show } from './use-show.ts';
 
@@ -80,8 +80,8 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
     const onChange = (): void => tell();
     const stops = [
       session.store.subscribe(onChange),
-      onPresetBeats(session, onChange),
-      onHall(onChange),
+      onPresetScenes(session, onChange),
+      onPresentationChange(onChange),
       playbackWords.subscribe(onChange),
     ];
     return () => {
@@ -129,7 +129,7 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
   const { cursor, head } = session.store.getState();
   const part = place?.deck.parts[place.position];
   const base = { step: cursor, head, question: '', answers: [], ...partOfLecture(text) };
-  const scene = hallScene(session);
+  const scene = presentedStop(session);
   if (part !== undefined && scene === undefined) return { ...base, sentence: '', why: '', beat: part.title, note: '' };
   const { rule, comparison } = storyOf(session) ?? {};
   const told = comparison?.scene() ?? comparison?.destination();
@@ -140,7 +140,7 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
   }
   const [sentence = '', why = ''] = sentencesOnSlide(session, text);
   if (scene === undefined) {
-    const { name = '', note = '' } = currentBeat(session) ?? {};
+    const { name = '', note = '' } = currentScene(session) ?? {};
     return { ...base, sentence, why, beat: name, note };
   }
   const { run, step, question, answers } = scene;

@@ -9,9 +9,9 @@ import { describeStep } from '#ui/kit/run.ts';
 import { type DeckPart, type DeckPlace, lessonStill, type Still, slideLayoutOf } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import type { Catalogue } from '#view/text';
-import { hallScene, presentedStops } from './hall.ts';
-import { beatsOf, upcomingBeat } from './show.ts';
-import { coversSlide } from './story-road.ts';
+import { presentedStop, presentedStops } from './presented-lesson.ts';
+import { presentedScenes, sceneAhead } from './show.ts';
+import { coversSlide } from './story-navigator.ts';
 
 export type Preview = Extract<DeckPart, { text: string }> | { readonly type: 'still'; readonly still: Still };
 
@@ -30,7 +30,7 @@ function stopOf(text: Catalogue, run: CourseRun, place: Place): Upcoming {
 
 /** `nextRun` is the run of the lecture's next part, if that is a lesson and has been played. */
 export function upcomingSlide(session: Session, text: Catalogue, place: DeckPlace | undefined, nextRun: CourseRun | undefined): Upcoming {
-  const scene = hallScene(session);
+  const scene = presentedStop(session);
   const stop = scene && presentedStops(scene.run)[scene.stop + 1];
   if (scene !== undefined && stop !== undefined) return stopOf(text, scene.run, stop);
   if (place === undefined) return scene === undefined ? upcomingScene(session, text) : { title: nextTitleOf(text, scene.run) ?? '' };
@@ -50,7 +50,7 @@ function upcomingScene(session: Session, text: Catalogue): Upcoming {
     const next = story.comparison.adjacentScene(1);
     return { title: next && story.rule ? sceneHeadline(story.rule, next, text).text : afterHarm };
   }
-  const beat = upcomingBeat(session);
+  const beat = sceneAhead(session);
   if (beat === undefined) return { title: '' };
   const { frame, name } = beat;
   const { head, playing } = session.store.getState();
@@ -62,9 +62,9 @@ function upcomingScene(session: Session, text: Catalogue): Upcoming {
     versus: session.store.getState().versus ?? undefined,
     frame,
     step: { ...beat, view: scriptedView(session, frame) },
-    scenes: beatsOf(session),
+    scenes: presentedScenes(session),
     hidden: [],
-    layout: slideLayoutOf(beatsOf(session), beat),
+    layout: slideLayoutOf(presentedScenes(session), beat),
   };
   return { title, preview: { type: 'still', still } };
 }

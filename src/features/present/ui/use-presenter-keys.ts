@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { latinKey, takeEarlyPresses, useEscape, useScreenKeys } from '#ui/kit/keyboard.ts';
 import { stopPresenting, toggleFullScreen } from '#ui/kit/screens.ts';
 import { actOfKey } from './presenter-acts.ts';
-import { coversSlide } from './story-road.ts';
+import { coversSlide } from './story-navigator.ts';
 import type { Show } from './use-show.ts';
 
 /** The keys of a remote turn the scenes even while the presenter types in the etcd terminal. */

@@ -6,7 +6,7 @@ import { unborn } from '../../loop/machine.ts';
 import { leaderOf } from '../../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../../setup.ts';
 import { placementFindings } from '../monitor-placement.ts';
-import { inWeather } from '../weather.testkit.ts';
+import { withRandomFaults } from '../random-faults.testkit.ts';
 import { NOW, placementOf, reported } from './placement.testkit.ts';
 import { labRules, PD_RULES } from './rules.ts';
 
@@ -85,8 +85,8 @@ test('a node is to be emptied; cut off, placement asks nothing, and late it is a
   expect(askedIn(run)).toHaveLength(off);
 });
 
-test('in bad weather, with splits and moves by others, what placement does breaks nothing', () => {
-  const { run, broken } = inWeather(3, 60, { placement: true });
+test('under random faults, with splits and moves by others, what placement does breaks nothing', () => {
+  const { run, broken } = withRandomFaults(3, 60, { placement: true });
   expect(broken).toBeUndefined();
   expect(askedIn(run).length).toBeGreaterThan(10);
 });

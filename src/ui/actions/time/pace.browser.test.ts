@@ -7,14 +7,14 @@ import { leaderOf } from '#sim';
 import '#testkit/page-features';
 import { sampleSize } from '#testkit/sample';
 import { translatedBeats } from '#testkit/scenario/played-preset';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { isolateCommand } from '#view/network';
 import { followOwnScenes } from '../../state/own-scenes.ts';
 import { notedScenes, setScenes } from '../../state/scene.ts';
 import { playOn } from './play.ts';
 import { playToNextScene, replay } from './scenes.ts';
 
-const breath = { millis: () => 0, pause: () => Promise.resolve() };
+const scheduler = { millis: () => 0, pause: () => Promise.resolve() };
 
 /** A shared run with one write, at the step before it. */
 const ONE_WRITE =
@@ -26,8 +26,8 @@ const TOLERANCE_MILLIS = 5_000;
 
 /** Opens a run, and keeps its scenes up to date as the page does. */
 async function open(fragment, hasAuthoredScenes = fragment !== ONE_WRITE) {
-  const desk = await openDesk({ fragment, breath });
-  const { session } = desk;
+  const testSession = await openTestSession({ fragment, scheduler });
+  const { session } = testSession;
   const preset = session.scenario();
   const authored = hasAuthoredScenes ? bookmarksOf(translatedBeats(preset.name, 'en')) : [];
   let known = {};
@@ -39,11 +39,11 @@ async function open(fragment, hasAuthoredScenes = fragment !== ONE_WRITE) {
     setScenes(session, { scenes, ownAfter: common });
     session.setPlay({ scenes, notedScenes: notedScenes(scenes, common === Number.MAX_SAFE_INTEGER) });
   };
-  session.setPlay({ byMeaning: true });
+  session.setPlay({ isAutoSpeed: true });
   tellScenes();
   session.store.subscribe(tellScenes);
   followOwnScenes(session);
-  return desk;
+  return testSession;
 }
 
 const COMMANDS = {
@@ -70,9 +70,9 @@ const MOVES = {
 
 /** Lets playback go on, and compares its progress with that of a new session that simply plays the same run from the same step. */
 async function expectPlainPace({ session, pass }) {
-  const plain = await openDesk({ breath });
+  const plain = await openTestSession({ scheduler });
   await plain.session.openScenario(session.scenario(), session.store.getState().cursor);
-  plain.session.setPlay({ byMeaning: true });
+  plain.session.setPlay({ isAutoSpeed: true });
   plain.session.play();
   await pass(WATCHED_MILLIS);
   expect(session.store.getState().playing).toBe(true);
@@ -86,29 +86,29 @@ test.each([
   ['of a command', ONE_WRITE],
   ['of the scenario', '#leader-crash'],
 ])('a command on the way to the next scene %s neither hurries playback nor stops it', async (_, fragment) => {
-  const desk = await open(fragment);
-  playToNextScene(desk.session);
-  await desk.pass(500);
-  await give(desk.session, 'crash');
-  await expectPlainPace(desk);
+  const testSession = await open(fragment);
+  playToNextScene(testSession.session);
+  await testSession.pass(500);
+  await give(testSession.session, 'crash');
+  await expectPlainPace(testSession);
 });
 
 test('if Undo removes the scene to which playback is going, it pauses, and Play goes on at the usual pace', async () => {
-  const desk = await open('#calm-election?step=58', false);
-  await give(desk.session, 'write');
-  playToNextScene(desk.session);
-  await desk.pass(500);
-  await desk.session.undo();
-  expect(desk.session.store.getState().playing).toBe(false);
-  desk.session.play();
-  await expectPlainPace(desk);
+  const testSession = await open('#calm-election?step=58', false);
+  await give(testSession.session, 'write');
+  playToNextScene(testSession.session);
+  await testSession.pass(500);
+  await testSession.session.undo();
+  expect(testSession.session.store.getState().playing).toBe(false);
+  testSession.session.play();
+  await expectPlainPace(testSession);
 });
 
 test('if the scenes of the commands are withdrawn during Next scene, playback goes on at its usual pace', async () => {
-  const desk = await open(ONE_WRITE);
-  playToNextScene(desk.session);
-  setScenes(desk.session, { ownAfter: undefined });
-  await expectPlainPace(desk);
+  const testSession = await open(ONE_WRITE);
+  playToNextScene(testSession.session);
+  setScenes(testSession.session, { ownAfter: undefined });
+  await expectPlainPace(testSession);
 });
 
 test('after any moves, a command leaves playback with the pace of a plain Play', async () => {
@@ -120,14 +120,14 @@ test('after any moves, a command leaves playback with the pace of a plain Play',
     command: fc.constantFrom(...Object.keys(COMMANDS)),
   });
   const check = async ({ fragment, moves, start, command }) => {
-    const desk = await open(fragment);
+    const testSession = await open(fragment);
     for (const [name, millis] of [...moves, start]) {
-      await MOVES[name](desk.session);
-      await desk.pass(millis);
+      await MOVES[name](testSession.session);
+      await testSession.pass(millis);
     }
-    await give(desk.session, command);
-    fc.pre(desk.session.store.getState().playing);
-    await expectPlainPace(desk);
+    await give(testSession.session, command);
+    fc.pre(testSession.session.store.getState().playing);
+    await expectPlainPace(testSession);
   };
   await fc.assert(fc.asyncProperty(visit, check), { numRuns: sampleSize(200, 12) });
 });

@@ -2,7 +2,7 @@
 import { listedScenarios } from '../../state/library.ts';
 import '#testkit/page-features';
 import { expect, test } from 'vitest';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { EN, fetchChinese } from '#view/text';
 import { loadSearchEntries } from '../../course/search/search-entries.ts';
 import { paletteSearch } from './palette-search.ts';
@@ -50,7 +50,7 @@ const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['random faults', /^Turn on or off: Random faults/],
 ];
 
-const { session } = await openDesk({ fragment: '#leader-crash?step=60' });
+const { session } = await openTestSession({ fragment: '#leader-crash?step=60' });
 const search = paletteSearch(session, EN, await loadSearchEntries());
 
 test.each(EVERYDAY)('%j finds %s among the first five rows', (typed, command) => {

@@ -1,5 +1,5 @@
 /** What two futures say at the same moment, row by row; rows that differ carry a sign and come out in bold. */
-import type { Comparison, NodeComparison, Said } from '#view/time';
+import type { ComparedValue, Comparison, NodeComparison } from '#view/time';
 import { useText } from '../../session-context.tsx';
 import styles from './compare-dialog.module.css';
 
@@ -50,7 +50,15 @@ function isSame(node: NodeComparison): boolean {
   return node.role.same && node.term.same && node.commit.same && node.last.same && node.logsPart === undefined;
 }
 
-function Row({ name, said, show }: { readonly name: string; readonly said: Said<number>; readonly show: (value: number) => string }) {
+function Row({
+  name,
+  said,
+  show,
+}: {
+  readonly name: string;
+  readonly said: ComparedValue<number>;
+  readonly show: (value: number) => string;
+}) {
   return (
     <tr data-same={said.same}>
       <Head name={name} same={said.same} />

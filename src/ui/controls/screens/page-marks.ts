@@ -6,7 +6,7 @@ import { useSession } from '../../session-context.tsx';
 import { arrival, isArriving } from '../../state/arrival.ts';
 import { secondSessionOf, useIsStoryLoading } from '../../state/comparison.ts';
 import { useIsStagePending } from '../../state/pending-stage.ts';
-import { loadPresetBeats } from '../../state/preset-beats.ts';
+import { loadPresetScenes } from '../../state/preset-scenes.ts';
 import { useIsWholeScreen } from '../../state/ring-first.tsx';
 
 /** Puts the attributes on `root`. This is a component so that a change of what it waits for renders nothing else. */
@@ -33,7 +33,7 @@ export function StateAttributes({ root }: { readonly root: RefObject<HTMLElement
       const now = ++turn;
       write({ settled: 'false' });
       if (!isDrawn || playing || status !== 'ready' || isArriving(session)) return;
-      void Promise.all([session.settled(), loadPresetBeats(session).catch(() => undefined)]).then(() => {
+      void Promise.all([session.settled(), loadPresetScenes(session).catch(() => undefined)]).then(() => {
         if (now !== turn) return;
         const second = secondSessionOf(session);
         stopSecond?.();

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { changesFor } from '#scenario';
 import { sampleSize } from '#testkit/sample';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { EN } from '#view/text';
 import { openCompared, scenarioOf } from '../../compare/comparison.testkit.ts';
 import { expectOutcomeOf, played } from './lesson-of-link.testkit.ts';
@@ -63,7 +63,7 @@ test.each(CASES)('%s, %s', async (kind, mode) => {
       seed,
       CASES.findIndex((each) => each[0] === kind && each[1] === mode),
     );
-    const { session } = await openDesk();
+    const { session } = await openTestSession();
     await KINDS[kind](session, seed);
     await playAtRandom(session, random, { isManual: mode === 'Manual', commands: 2 + random.below(5) });
     const link = await session.share();

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BOOKMARKS_KEPT, COURSE, encodeLessonLink, encodeLink, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { EN } from '#view/text';
 import { openCompared } from '../../compare/comparison.testkit.ts';
 import { expectOutcomeOf, LINKS, played } from './lesson-of-link.testkit.ts';
@@ -54,13 +54,13 @@ test('a lesson has the scenes of the commands, and the title and the view of the
 });
 
 test('a run without scenes gets one at the step of the link', async () => {
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   await session.openScenario({ ...session.scenario(), name: 'Mine', seed: 77, acts: [] }, 31);
   expect((await runOf(await session.share())).steps).toMatchObject([{ frame: 31, name: 'Mine' }]);
 });
 
 test('a lesson ends at its last possible scene, and says so', async () => {
-  const { session } = await openDesk({ fragment: '#calm-election?step=80' });
+  const { session } = await openTestSession({ fragment: '#calm-election?step=80' });
   for (let round = 0; round < BOOKMARKS_KEPT; round++) {
     await session.act({ type: round % 2 === 0 ? 'crash' : 'restart', node: 1 });
     await session.runTo(session.store.getState().cursor + 40);
@@ -74,7 +74,7 @@ const OWN_LESSON = 'scenario: Mine\n# A comment.\nsteps:\n  when leader: scene "
 test('the link of a lesson gives its text, unless it has a changed run', async () => {
   const link = await encodeLessonLink(OWN_LESSON);
   expect(await lessonOf(link)).toEqual({ source: OWN_LESSON, isCut: false });
-  const { session } = await openDesk();
+  const { session } = await openTestSession();
   const { scenario, steps } = played(OWN_LESSON);
   await session.openScenario(scenario, steps[0].frame);
   const lesson = { source: OWN_LESSON, isChallenge: false };

@@ -37,7 +37,7 @@ test('generated replays show every rejection and every lowering in order, and ne
       `seed ${seed}`,
     ).toEqual([]);
     // A scene has a headline of its own, and the last step shows its paused sentences.
-    const isScene = (step) => step === run.world.head.number || shown.some(({ telling }) => telling.scene?.frame === step);
+    const isScene = (step) => step === run.world.head.number || shown.some(({ narration }) => narration.scene?.frame === step);
     let position = 0;
     for (const pattern of repairsByHand(run.world.frames, isScene)) {
       position = headlines.findIndex((headline, at) => at >= position && pattern.test(headline));
@@ -58,7 +58,7 @@ test('every delivery of a repair keeps a tick on the timeline', () => {
 });
 
 test('at the end of a run in Manual, Play says what to do instead, until the user moves on', async () => {
-  const { session } = (await replayOf(figure7ByHand({}))).desk;
+  const { session } = (await replayOf(figure7ByHand({}))).testSession;
   const state = () => session.store.getState();
   expect(state()).toMatchObject({ playing: false, isResumable: false, notice: null, cursor: state().head });
   session.play(undefined, { isByUser: true });
@@ -68,9 +68,9 @@ test('at the end of a run in Manual, Play says what to do instead, until the use
 });
 
 test('a paused replay can be resumed at any speed, until the user steps', async () => {
-  const { session, pass } = (await replayOf(figure7ByHand({}))).desk;
-  for (const byMeaning of [true, false]) {
-    session.setPlay({ byMeaning });
+  const { session, pass } = (await replayOf(figure7ByHand({}))).testSession;
+  for (const isAutoSpeed of [true, false]) {
+    session.setPlay({ isAutoSpeed });
     session.seek(10);
     session.play(undefined, { isByUser: true });
     await pass(16);

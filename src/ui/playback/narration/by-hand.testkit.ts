@@ -2,7 +2,7 @@
 import { Random } from '#raft';
 import { encodeLink, logsOfTerms, presetScenario } from '#scenario';
 import { deliverableFlights, leaderOf } from '#sim';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { SettlingRun } from '#testkit/view/step/outcome/outcome';
 import { playHeadlines } from './playback.testkit.ts';
 
@@ -66,6 +66,6 @@ export function generatedRun(seed) {
 export async function replayOf(run) {
   const { scenario } = run.played();
   const fragment = await encodeLink({ scenario, step: scenario.acts[0].after }, presetScenario);
-  const desk = await openDesk({ fragment, breath: { millis: () => 0, pause: () => Promise.resolve() } });
-  return { desk, shown: await playHeadlines(desk, { ownAfter: 0, isByUser: true, calmSeconds: 300 }) };
+  const testSession = await openTestSession({ fragment, scheduler: { millis: () => 0, pause: () => Promise.resolve() } });
+  return { testSession, shown: await playHeadlines(testSession, { ownAfter: 0, isByUser: true, calmSeconds: 300 }) };
 }

@@ -3,14 +3,14 @@ import { PRESETS } from '#scenario';
 import { entriesOf } from '#sim';
 import { sampleOf, sampleSize } from '#testkit/sample';
 import { randomScenario } from '#testkit/scenario/sample/random';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
 import { entryName } from '#view/log';
 import { marksOf, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { narratedRun, playHeadlines } from './playback.testkit.ts';
 
-const breath = { millis: () => 0, pause: () => Promise.resolve() };
+const scheduler = { millis: () => 0, pause: () => Promise.resolve() };
 const LETTERS_PER_SECOND = 18;
 
 const headlineSeconds = (headline) => Math.min(3.8, 0.6 + lettersOf(headline) / LETTERS_PER_SECOND);
@@ -34,24 +34,24 @@ function withoutTheirEntry(session, shown) {
 }
 
 test.each(sampleOf(PRESETS, 12))('$id: every headline can be read, and its entry is in sight during its hold', async ({ id }) => {
-  const desk = await openDesk({ breath, fragment: `#${id}` });
-  const shown = await playHeadlines(desk);
+  const testSession = await openTestSession({ scheduler, fragment: `#${id}` });
+  const shown = await playHeadlines(testSession);
   expect(unreadable(shown)).toEqual([]);
-  expect(withoutTheirEntry(desk.session, shown)).toEqual([]);
+  expect(withoutTheirEntry(testSession.session, shown)).toEqual([]);
 });
 
 test('the same holds in random runs', async () => {
-  const desk = await openDesk({ breath });
+  const testSession = await openTestSession({ scheduler });
   for (let seed = 1; seed <= sampleSize(30, 3); seed += 1) {
-    await desk.session.openScenario(randomScenario(seed), 0);
-    const shown = await playHeadlines(desk, { seconds: 40 });
+    await testSession.session.openScenario(randomScenario(seed), 0);
+    const shown = await playHeadlines(testSession, { seconds: 40 });
     expect(unreadable(shown), `seed ${seed}`).toEqual([]);
-    expect(withoutTheirEntry(desk.session, shown), `seed ${seed}`).toEqual([]);
+    expect(withoutTheirEntry(testSession.session, shown), `seed ${seed}`).toEqual([]);
   }
 });
 
 test('the headline of a lost write stays until its rule has been read, but not through the long wait for the next event', async () => {
-  const shown = await playHeadlines(await openDesk({ breath, fragment: '#minority-partition?step=114' }));
+  const shown = await playHeadlines(await openTestSession({ scheduler, fragment: '#minority-partition?step=114' }));
   const loss = shown.findIndex(({ headline }) => headline === 'x=lost is discarded');
   const { headline, sentence, seconds } = shown[loss];
   expect(seconds).toBeCloseTo(headlineSeconds(headline) + lettersOf(sentence) / LETTERS_PER_SECOND + 0.4, 0);
@@ -59,7 +59,7 @@ test('the headline of a lost write stays until its rule has been read, but not t
 });
 
 test('a first visit leaves time to read each sentence of the introduction as well as its headlines', async () => {
-  const shown = await playHeadlines(await openDesk({ breath }), { isFirstVisit: true });
+  const shown = await playHeadlines(await openTestSession({ scheduler }), { isFirstVisit: true });
   const { timer, majority, purpose } = EN.story.introduction;
   for (const sentence of [timer, majority, purpose, EN.story.rule.noOp]) {
     const above = shown.filter((each) => each.sentence === sentence);
@@ -69,9 +69,9 @@ test('a first visit leaves time to read each sentence of the introduction as wel
 });
 
 test('a first visit has a leader after about 12 seconds, and is calm after about 27', async () => {
-  const desk = await openDesk({ breath });
-  desk.session.setPlay({ sentenceLetters: 1 });
-  const shown = await playHeadlines(desk, { isFirstVisit: true, scenes: [{ frame: 300, name: 'Steady state' }] });
+  const testSession = await openTestSession({ scheduler });
+  testSession.session.setPlay({ sentenceLetters: 1 });
+  const shown = await playHeadlines(testSession, { isFirstVisit: true, scenes: [{ frame: 300, name: 'Steady state' }] });
   const secondsUntil = (pattern) =>
     shown
       .slice(
@@ -84,10 +84,10 @@ test('a first visit has a leader after about 12 seconds, and is calm after about
 });
 
 test('a read at an isolated leader is told as a request, as waiting, and as given up', async () => {
-  const desk = await openDesk({ breath, fragment: '#calm-election?step=60' });
-  await desk.session.act({ type: 'partition', groups: [[3], [1, 2, 4, 5]] });
-  await desk.session.act({ type: 'request', node: 3, op: { type: 'get', key: 'x' } });
-  const shown = (await playHeadlines(desk)).filter(({ headline }) => /read.* x$/.test(headline));
+  const testSession = await openTestSession({ scheduler, fragment: '#calm-election?step=60' });
+  await testSession.session.act({ type: 'partition', groups: [[3], [1, 2, 4, 5]] });
+  await testSession.session.act({ type: 'request', node: 3, op: { type: 'get', key: 'x' } });
+  const shown = (await playHeadlines(testSession)).filter(({ headline }) => /read.* x$/.test(headline));
   expect(shown.map(({ headline, sentence }) => [headline, sentence])).toEqual([
     ['A client asks node 3 to read x', EN.story.rule.readWaits],
     ['Node 3 has not answered the read of x', EN.story.rule.readWaits],
@@ -96,7 +96,7 @@ test('a read at an isolated leader is told as a request, as waiting, and as give
 });
 
 test('a failed transfer and the write that it blocks are told with their reasons', async () => {
-  const shown = await playHeadlines(await openDesk({ breath, fragment: '#transfer-timeout' }));
+  const shown = await playHeadlines(await openTestSession({ scheduler, fragment: '#transfer-timeout' }));
   expect(shown.slice(0, 3).map(({ headline, sentence }) => [headline, sentence])).toEqual([
     ['Node 2 is asked to transfer leadership to node 3', undefined],
     ['Node 2 refuses the write x=1', 'A leadership transfer is in progress.'],
@@ -105,7 +105,7 @@ test('a failed transfer and the write that it blocks are told with their reasons
 });
 
 test('after the campaigns of a cut-off follower, the step-down has its own hold', async () => {
-  const shown = await playHeadlines(await openDesk({ breath, fragment: '#disruptive-returner' }));
+  const shown = await playHeadlines(await openTestSession({ scheduler, fragment: '#disruptive-returner' }));
   const headlines = shown.map(({ headline }) => headline);
   expect(headlines).not.toContain(EN.story.headline.noMajority);
   expect(shown.find(({ headline }) => /steps down/.test(headline)).holds).toEqual(new Set([201]));

@@ -1,6 +1,6 @@
 /** Plays a session at Auto speed with a controlled clock, and records the text that the page would show. */
 
-import type { Desk } from '#testkit/session/session';
+import type { TestSession } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
 import { actText, OUTCOMES, stepAt } from '#view/step';
 import { EN } from '#view/text';
@@ -25,21 +25,21 @@ export function narratedRun(session) {
   };
 }
 
-function textOf(run, { telling, cursor }) {
-  if (telling.scene !== null) return { ...stepAt(run, cursor).sentences(EN), step: cursor };
-  const outcomeStep = telling.isPrelude ? undefined : standingOutcomeStep(run, telling, cursor);
+function textOf(run, { narration, cursor }) {
+  if (narration.scene !== null) return { ...stepAt(run, cursor).sentences(EN), step: cursor };
+  const outcomeStep = narration.isPrelude ? undefined : standingOutcomeStep(run, narration, cursor);
   const outcome = outcomeStep === undefined ? undefined : stepAt(run, outcomeStep).sentences(EN);
-  return outcome?.outcome ? { ...outcome, step: 0 } : playbackNarration(run, telling, run.frame(cursor), EN);
+  return outcome?.outcome ? { ...outcome, step: 0 } : playbackNarration(run, narration, run.frame(cursor), EN);
 }
 
 /** Gives the session its scenes, as the page does. */
 export function tellScenes(session, scenes, isComplete = true) {
-  session.setPlay({ byMeaning: true, from: scenes[0]?.frame ?? 0, scenes, notedScenes: notedScenes(scenes, isComplete) });
+  session.setPlay({ isAutoSpeed: true, from: scenes[0]?.frame ?? 0, scenes, notedScenes: notedScenes(scenes, isComplete) });
 }
 
 /** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. It ends early at a headline that matches `until`. */
 export async function playHeadlines(
-  { session, pass }: Desk,
+  { session, pass }: TestSession,
   { seconds = 300, isFirstVisit = false, scenes = [], until = /$^/, calmSeconds = 4, ownAfter = undefined, isByUser = false } = {},
 ) {
   const run = { ...narratedRun(session), scenes, ownCommands: ownCommandsOf(session, ownAfter) };
@@ -62,24 +62,24 @@ export async function playHeadlines(
       session.play();
     }
     const state = session.store.getState();
-    const { telling, cursor, playing } = state;
+    const { narration, cursor, playing } = state;
     if (!playing) break;
-    if (known.telling !== telling || known.cursor !== cursor) known = { ...textOf(run, state), telling, cursor };
+    if (known.narration !== narration || known.cursor !== cursor) known = { ...textOf(run, state), narration, cursor };
     const { headline, reason, step, waitsForReason, outcome } = known;
     const calmIdea = hasRoomToInvite(run, state, outcome) ? invitationAt(session, run.frame(cursor), outcome, EN) : undefined;
     const idea = offerToJoin(session, run.frame(cursor), known, EN) ?? calmIdea;
     const button = idea?.act ? actText(EN, idea.act, run.frame(cursor)) : outcome?.remedy?.label;
-    const introduction = isFirstVisit && !telling.calm ? introductionAt(telling.moment, EN) : undefined;
+    const introduction = isFirstVisit && !narration.calm ? introductionAt(narration.moment, EN) : undefined;
     const sentenceLetters = introduction?.letters ?? (waitsForReason ? lettersOf(reason?.text ?? '') : 0);
     session.setPlay({ sentenceLetters, headlineLetters: lettersOf(headline.text) });
     const sentence = introduction?.sentence ?? explanationOf(known, idea)?.text;
     if (shown.at(-1)?.headline !== headline.text)
-      shown.push({ headline: headline.text, step, cursor, sentence, telling, seconds: 0, holds: new Set(), lines: new Set() });
+      shown.push({ headline: headline.text, step, cursor, sentence, narration, seconds: 0, holds: new Set(), lines: new Set() });
     for (const line of [sentence, button && `[${button}]`].filter(Boolean)) shown.at(-1).lines.add(line);
     if (until.test(headline.text)) break;
     shown.at(-1).seconds += FRAME_MILLIS / 1_000;
-    if (telling.isStill) shown.at(-1).holds.add(cursor);
-    calmFrames = telling.calm && cursor > lastCommand ? calmFrames + 1 : 0;
+    if (narration.isStill) shown.at(-1).holds.add(cursor);
+    calmFrames = narration.calm && cursor > lastCommand ? calmFrames + 1 : 0;
     await pass(FRAME_MILLIS);
   }
   return shown;

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { bookmarksOf } from '#scenario';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { translatedBeats } from '#testkit/scenario/played-preset';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { isolateCommand } from '#view/network';
 import { playHeadlines } from './playback.testkit.ts';
 
@@ -84,14 +84,14 @@ const RUNS: Record<string, readonly [string, ...Move[]]> = {
 };
 
 async function transcriptOf(fragment: string, ...moves: readonly Move[]): Promise<string> {
-  const desk = await openDesk({ fragment, breath: { millis: () => 0, pause: () => Promise.resolve() } });
-  const { session } = desk;
+  const testSession = await openTestSession({ fragment, scheduler: { millis: () => 0, pause: () => Promise.resolve() } });
+  const { session } = testSession;
   const { name, cursor: start } = session.store.getState();
   const scenes = bookmarksOf(translatedBeats(name, 'en')).filter(({ frame }) => frame <= start);
   const lines = [`> Open ${name} at step ${start}`, scenes.at(-1).name, `    ${scenes.at(-1).note}`];
   for (const move of moves) {
     if (move.command) expect(await session.tryAct(move.command(session.frame(session.store.getState().cursor)))).toBe(true);
-    const shown = await playHeadlines(desk, {
+    const shown = await playHeadlines(testSession, {
       scenes,
       until: move.until,
       seconds: 90,

@@ -16,7 +16,7 @@ export function useInvitation(narration: ShownNarration): Invitation | undefined
   const isCalm = useSessionState((state) => hasRoomToInvite(narratedRun(session), state, outcome));
   const hasRandomFaults = randomFaults.useValue().isOn;
   const { scene, next } = useScene(frame.number);
-  const isOpening = useSessionState((state) => isUntouchedOpening(state) && state.byMeaning);
+  const isOpening = useSessionState((state) => isUntouchedOpening(state) && state.isAutoSpeed);
   const isAtEnd = isOpening && scene?.frame === frame.number && next === undefined;
   const join = offerToJoin(session, frame, narration, text);
   if (join !== undefined) return join;

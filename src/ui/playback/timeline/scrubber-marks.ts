@@ -20,8 +20,8 @@ export function useAllMarks(): readonly AnyMark[] {
   const { timeline } = text;
   const moments = useStore(session.store, () => session.moments());
   const bookmarks = useSessionState((state) => state.bookmarks);
-  const { scenes, tells, ownAfter } = useScenes();
-  const preparedUntil = ownAfter ?? Math.min(tells, scenes.at(-1)?.frame ?? -1);
+  const { scenes, lastDescribedFrame, ownAfter } = useScenes();
+  const preparedUntil = ownAfter ?? Math.min(lastDescribedFrame, scenes.at(-1)?.frame ?? -1);
   const stops = useStops();
   // In the lesson editor, the bookmarks are the draft's scenes.
   const areScenes = useRoute().screen === 'create';

@@ -20,7 +20,7 @@ export function SpeedMenu(): ReactNode {
 function Speed() {
   const session = useSession();
   const { transport } = useText().screen;
-  const { byMeaning, value, all, change } = useChoice();
+  const { isAutoSpeed, value, all, change } = useChoice();
   const place = nearestSpeed(value, all);
   const go = (to: number) => {
     const next = all[to];
@@ -46,8 +46,8 @@ function Speed() {
       <Button kind="icon" label={transport.faster} disabled={place === all.length - 1} onClick={() => go(place + 1)}>
         <Icon name="plus" />
       </Button>
-      <Button className={styles.mode} onClick={() => session.setPlay({ byMeaning: !byMeaning })}>
-        {byMeaning ? transport.toConstant : transport.toMeaning}
+      <Button className={styles.mode} onClick={() => session.setPlay({ isAutoSpeed: !isAutoSpeed })}>
+        {isAutoSpeed ? transport.toConstant : transport.toAutoSpeed}
       </Button>
     </div>
   );
@@ -55,15 +55,15 @@ function Speed() {
 
 function useSpeedText(): string {
   const { transport } = useText().screen;
-  const { byMeaning, value } = useChoice();
-  return byMeaning ? transport.tempo(value) : transport.shows(transport.micros(value));
+  const { isAutoSpeed, value } = useChoice();
+  return isAutoSpeed ? transport.tempo(value) : transport.shows(transport.micros(value));
 }
 
 function useChoice() {
   const session = useSession();
-  const byMeaning = useSessionState((state) => state.byMeaning);
+  const isAutoSpeed = useSessionState((state) => state.isAutoSpeed);
   const tempo = useSessionState((state) => state.tempo);
   const speed = useSessionState((state) => state.speed);
-  if (byMeaning) return { byMeaning, value: tempo, all: TEMPOS, change: (next: number) => session.setPlay({ tempo: next }) };
-  return { byMeaning, value: speed, all: SPEEDS, change: (next: number) => session.setSpeed(next) };
+  if (isAutoSpeed) return { isAutoSpeed, value: tempo, all: TEMPOS, change: (next: number) => session.setPlay({ tempo: next }) };
+  return { isAutoSpeed, value: speed, all: SPEEDS, change: (next: number) => session.setSpeed(next) };
 }

@@ -18,7 +18,7 @@ import { Shell } from '../../app/shell.tsx';
 import { useLessonOnStage } from '../../course/lesson/lesson-scene.ts';
 import { slideLayoutOf } from '../../course/slides/slide-layout.ts';
 import { useIsNarrow } from '../../state/layout.ts';
-import { loadPresetBeats } from '../../state/preset-beats.ts';
+import { loadPresetScenes } from '../../state/preset-scenes.ts';
 import { type StageScene, WithScene } from '../../state/stage-scene.ts';
 import { namesLogsView } from '../board/proportion.ts';
 import { Stage } from '../stage.tsx';
@@ -69,7 +69,7 @@ export async function mountStage(screen: Screen, run: Scenario | string, first: 
     session.dispose();
   });
   await session.openScenario(typeof run === 'string' ? presetScenario(run, undefined, WITH_PROGRAMS) : run, first.frame);
-  await loadPresetBeats(session);
+  await loadPresetScenes(session);
 
   async function show(shown: Shown): Promise<void> {
     await goTo(session, shown.frame);

@@ -32,9 +32,9 @@ import { diagramsOf, usePairedState } from './paired.ts';
 /** Scenes after the user's change describe a run that has not happened. */
 export function diagramRun(session: Session): NarratedRun {
   const run = narratedRun(session);
-  const { tells } = scenesOf(session);
+  const { lastDescribedFrame } = scenesOf(session);
   const { subject } = stageScene.get(session);
-  return { ...run, scenes: subject === undefined ? (run.scenes ?? []).filter(({ frame }) => frame <= tells) : [] };
+  return { ...run, scenes: subject === undefined ? (run.scenes ?? []).filter(({ frame }) => frame <= lastDescribedFrame) : [] };
 }
 
 /** Returns what the user's settings and the scene allow the diagram to show. */
@@ -83,7 +83,7 @@ export function useDiagram(): ShownDiagram {
     return isPaired ? diagramsOf(compared.open, text, own)[compared.side] : diagramOf(diagramRun(session), 0, frame.number, text, own);
   }, [session, frame, text, run, options, isComplete, compared?.open, pairedState]);
   if (compared !== undefined) return { diagram, axis: options.axis, isComplete, isFinal: isComplete };
-  const hasNextScene = scenes.scenes.some((scene) => scene.frame > frame.number && scene.frame <= scenes.tells);
+  const hasNextScene = scenes.scenes.some((scene) => scene.frame > frame.number && scene.frame <= scenes.lastDescribedFrame);
   const willGrow = options.lastCommands === undefined && (hasNextScene || frame.manual !== undefined);
   return { diagram, axis: options.axis, isComplete, isFinal: isComplete && !willGrow };
 }

@@ -19,13 +19,13 @@ const KEY = 'flotilla/language';
 /** For `<html lang>`: fonts and voices go by it. */
 const TAGS: Record<Language, string> = { en: 'en', zh: 'zh-CN' };
 
-interface Spoken {
+interface LanguageState {
   /** Undefined until the first words are here: the page shows nothing rather than another language. */
   readonly catalogue: Catalogue | undefined;
 }
 
 const chosen = preference(KEY, oneOf(LANGUAGE_CHOICES), 'system', languageOfAddress());
-const store = create<Spoken>(() => ({ catalogue: undefined }));
+const store = create<LanguageState>(() => ({ catalogue: undefined }));
 void speak(chosen.get());
 chosen.subscribe(() => void speak(chosen.get()));
 addEventListener('languagechange', () => void speak(chosen.get()));

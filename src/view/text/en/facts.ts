@@ -6,7 +6,7 @@ import type { MessageNamer } from '../message-names.ts';
 
 /** These are told with sentences of the catalogue; see narrate/facts.ts. */
 type ToldElsewhere = 'Recovered' | 'Stopped' | 'Applied' | 'RequestRepeated';
-type Told = { readonly [T in Exclude<AnyFact['type'], ToldElsewhere>]: (fact: FactOf<T>, nameOf: MessageNamer) => string };
+type FactSentences = { readonly [T in Exclude<AnyFact['type'], ToldElsewhere>]: (fact: FactOf<T>, nameOf: MessageNamer) => string };
 
 const place = ({ term, index }: EntryId): string => (index === 0 ? 'the start of the log' : `entry ${index} of term ${term}`);
 const ids = (list: readonly NodeId[]): string => (list.length === 0 ? 'none' : list.join(', '));
@@ -32,7 +32,10 @@ const UNPROMOTABLE = {
   'snapshot-pending': 'a snapshot is still being restored',
 };
 
-const ROLES: Pick<Told, 'SwitchedConfig' | 'NewRaft' | 'BecameFollower' | 'BecamePreCandidate' | 'BecameCandidate' | 'BecameLeader'> = {
+const ROLES: Pick<
+  FactSentences,
+  'SwitchedConfig' | 'NewRaft' | 'BecameFollower' | 'BecamePreCandidate' | 'BecameCandidate' | 'BecameLeader'
+> = {
   SwitchedConfig: ({ config }) => `The configuration is now: ${members(config)}.`,
   NewRaft: ({ term, commit, last }) => `The Raft core starts in term ${term} with commit index ${commit}; its log ends at ${place(last)}.`,
   BecameFollower: ({ term, lead }) => `It became a follower in term ${term}${lead === 0 ? '' : `; the leader is node ${lead}`}.`,
@@ -42,7 +45,7 @@ const ROLES: Pick<Told, 'SwitchedConfig' | 'NewRaft' | 'BecameFollower' | 'Becam
 };
 
 const ELECTIONS: Pick<
-  Told,
+  FactSentences,
   | 'HupIgnored'
   | 'Unpromotable'
   | 'CampaignBlocked'
@@ -93,7 +96,7 @@ const ELECTIONS: Pick<
 };
 
 const REQUESTS: Pick<
-  Told,
+  FactSentences,
   | 'ProposalDroppedNoLeader'
   | 'ProposalNotForwarded'
   | 'ProposalDroppedInTransfer'
@@ -133,7 +136,7 @@ const REQUESTS: Pick<
 };
 
 const REPLICATION: Pick<
-  Told,
+  FactSentences,
   | 'AppendRejected'
   | 'ConflictFound'
   | 'AppendRejectionReceived'
@@ -168,7 +171,7 @@ const REPLICATION: Pick<
 };
 
 const LOGS: Pick<
-  Told,
+  FactSentences,
   | 'RestoreStarted'
   | 'LogRestored'
   | 'SnapshotRestored'
@@ -195,7 +198,7 @@ const LOGS: Pick<
 };
 
 const MACHINES: Pick<
-  Told,
+  FactSentences,
   | 'Crashed'
   | 'Damaged'
   | 'NothingToDamage'
@@ -278,4 +281,4 @@ const MACHINES: Pick<
   },
 };
 
-export const FACTS_EN: Told = { ...ROLES, ...ELECTIONS, ...REQUESTS, ...REPLICATION, ...LOGS, ...MACHINES };
+export const FACTS_EN: FactSentences = { ...ROLES, ...ELECTIONS, ...REQUESTS, ...REPLICATION, ...LOGS, ...MACHINES };

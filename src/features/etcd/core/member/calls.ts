@@ -12,7 +12,7 @@ import type { Server } from '../server/server.ts';
 import { type Task, untilLate } from '../server/task.ts';
 import type { WatchRequest, WatchResponse, WatchStream } from '../server/watches.ts';
 
-type Said =
+type CallMessage =
   | { readonly type: 'call'; readonly id: number; readonly call: Call }
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
   | { readonly type: 'watch'; readonly id: number; readonly request: WatchRequest }
@@ -182,7 +182,7 @@ export class Calls {
     this.say(to, { type: 'answer', id, answer });
   }
 
-  private say(to: NodeId, said: Said): void {
+  private say(to: NodeId, said: CallMessage): void {
     this.host.send(message('gRPC', { to, from: this.host.id, context: written(said) }));
   }
 }
@@ -190,14 +190,14 @@ export class Calls {
 const WAITING: EtcdError = { code: 'Unknown', text: 'no answer yet' };
 
 /** JSON, with the whole numbers of 64 bits that it lacks. */
-function written(said: Said): Uint8Array {
+function written(said: CallMessage): Uint8Array {
   const text = JSON.stringify(said, (_, value: unknown) => (typeof value === 'bigint' ? { int64: String(value) } : value));
   return latin1Bytes(bytesOfText(text));
 }
 
 /** Other members of the lab are the only ones who write it. */
-function read(data: Uint8Array): Said | undefined {
+function read(data: Uint8Array): CallMessage | undefined {
   const revive = (_: string, value: unknown) =>
     typeof value === 'object' && value !== null && 'int64' in value ? BigInt(String(value.int64)) : value;
-  return JSON.parse(textOfBytes(latin1Text(data)), revive) as Said;
+  return JSON.parse(textOfBytes(latin1Text(data)), revive) as CallMessage;
 }

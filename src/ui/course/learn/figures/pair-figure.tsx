@@ -25,7 +25,7 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
   const story = spec.answers && ruleById(spec.answers);
   const title = words.figure.pair;
   const figure = useRef<HTMLElement>(null);
-  const { isTold, tell, close } = useTelling(figure);
+  const { isTold, tell, close } = useFigureStory(figure);
   const stillsFragment = usePictureFragment(withoutRule.name, chapter);
   // The stills of the paper's figures are from other runs than their stories. The link opens the runs that are shown.
   const link = <a href={isTold && story ? ruleAddress(story) : stillsFragment}>{words.figure.open}</a>;
@@ -59,7 +59,7 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
         <div className={styles.foot} data-paper="no">
           {link}
           {story && (
-            <Button kind="strong" data-tells-story="" onClick={tell}>
+            <Button kind="strong" data-lastDescribedFrame-story="" onClick={tell}>
               {words.figure.tellStory}
             </Button>
           )}
@@ -69,14 +69,14 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
   );
 }
 
-interface Telling {
+interface FigureStory {
   readonly isTold: boolean;
   readonly tell: () => void;
   readonly close: () => void;
 }
 
 /** Switches between the stills and the story. The pressed button disappears each time, so the focus must be moved. */
-function useTelling(figure: RefObject<HTMLElement | null>): Telling {
+function useFigureStory(figure: RefObject<HTMLElement | null>): FigureStory {
   const [isTold, setTold] = useState(false);
   const show = (tellsStory: boolean): void => {
     flushSync(() => setTold(tellsStory));

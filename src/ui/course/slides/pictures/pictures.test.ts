@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULE_CATALOGUE, readExpression, ruleById, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { openDesk } from '#testkit/session/session';
+import { openTestSession } from '#testkit/session/session';
 import { framesShown, openCompared } from '../../../compare/comparison.testkit.ts';
 import { COURSE_PICTURES, PROOF_IDS, RUN_PICTURES, splitAtPictures, takePictures } from '../../content/pictures/pictures.ts';
 import { pictureFragment, pictureSource, pictureStill } from './scene.ts';
@@ -126,7 +126,7 @@ async function frameOf(spec) {
     expect(run.frames[pictureStill(run, spec).frame].hash).toBe(frames[0].hash);
     return frames[spec.compared.side];
   }
-  const { session } = await openDesk({ fragment });
+  const { session } = await openTestSession({ fragment });
   return session.frame(session.store.getState().cursor);
 }
 

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { type Bookmark, bookmarksOf, loadRunOptions, type PlayablePreset, type RunOptions, type Scenario } from '#scenario';
 import { loadPreset, Part, type Session, whenIdle } from '#session';
 import type { FrameNumber } from '#sim';
-import { laboratoryScenes, type Road, roadOf } from '#view/time';
+import { laboratoryScenes, type SceneSequence, sceneSequenceOf } from '#view/time';
 import { features } from '../installed-features.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { freePlayStart } from './free-play.ts';
@@ -34,17 +34,17 @@ const loading = sessionState({ key: '', stop: new AbortController(), done: Promi
 const BEGINS_AFTER = 100;
 
 /** Plays whatever preset is shown; its beats are there a moment later. Who calls it is drawn anew when they are. */
-export function usePresetBeats(): void {
+export function usePresetScenes(): void {
   const session = useSession();
   const { language } = useText();
   const run = useSessionState(({ name, seed }) => `${name} ${seed}`);
   store.useValue();
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run or language has other scenes.
-  useEffect(() => void loadPresetBeats(session), [session, run, language]);
+  useEffect(() => void loadPresetScenes(session), [session, run, language]);
 }
 
 /** Plays the open preset in the background, once for each seed and language. Resolves when its scenes are known. */
-export function loadPresetBeats(session: Session): Promise<void> {
+export function loadPresetScenes(session: Session): Promise<void> {
   const { name, seed } = session.store.getState();
   const { language } = currentCatalogue();
   const key = `${name} ${seed} ${language}`;
@@ -83,29 +83,29 @@ async function learn(session: Session, name: string, seed: number, language: str
 }
 
 /** Resolves when the beats of what is shown are known. */
-export function beatsKnown(session: Session): Promise<void> {
+export function presetScenesKnown(session: Session): Promise<void> {
   return loading.get(session).done;
 }
 
 /** Calls back when beats have come. Returns how to stop. */
-export function onPresetBeats(session: Session, listener: () => void): () => void {
+export function onPresetScenes(session: Session, listener: () => void): () => void {
   return store.subscribe(session, listener);
 }
 
 /** Returns the stops of a presentation. */
-export function roadNow(session: Session): Road {
+export function sceneSequenceNow(session: Session): SceneSequence {
   const { bookmarks } = session.store.getState();
   // A comparison changes a slide from its start, although it replaces no command.
   const changedAt = freePlayStart(session);
-  if (changedAt !== undefined && bookmarks.length > 0) return roadOf([], bookmarks, changedAt);
-  return roadWithPreset(session, bookmarks);
+  if (changedAt !== undefined && bookmarks.length > 0) return sceneSequenceOf([], bookmarks, changedAt);
+  return sequenceWithPreset(session, bookmarks);
 }
 
 /** Returns the scenes that the page tells outside a presentation or a lesson. */
-export function scenesNow(session: Session): Pick<Road, 'beats' | 'tells'> {
+export function scenesNow(session: Session): Pick<SceneSequence, 'beats' | 'lastDescribedFrame'> {
   const { bookmarks } = session.store.getState();
   const nextCommand = session.scenario().acts.find(({ after }) => after >= (bookmarks.at(-1)?.frame ?? 0));
-  return laboratoryScenes(bookmarks, roadWithPreset(session, []), nextCommand?.after);
+  return laboratoryScenes(bookmarks, sequenceWithPreset(session, []), nextCommand?.after);
 }
 
 /** Returns the last frame that the run shares with the preset of its name. It is null if there is none, and undefined until that is known. */
@@ -116,8 +116,8 @@ export function lastPresetFrame(session: Session): FrameNumber | null | undefine
   return preset === undefined ? null : lastFrameOfPreset(preset.scenario, scenario);
 }
 
-function roadWithPreset(session: Session, bookmarks: readonly Bookmark[]): Road {
+function sequenceWithPreset(session: Session, bookmarks: readonly Bookmark[]): SceneSequence {
   const { preset } = store.get(session);
   const common = preset === undefined ? -1 : lastFrameOfPreset(preset.scenario, session.scenario());
-  return roadOf(bookmarks, preset?.beats ?? [], common);
+  return sceneSequenceOf(bookmarks, preset?.beats ?? [], common);
 }

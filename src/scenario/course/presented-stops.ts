@@ -1,4 +1,4 @@
-/** A lesson in front of a hall: a step is told, then its question is put, then the run plays the answer, each with a press of its own. */
+/** A lesson in front of an audience: a step is told, then its question is put, then the run plays the answer, each with a press of its own. */
 import type { Question } from '../file/lesson.ts';
 import type { LessonStep } from '../file/run.ts';
 import { CARDS } from './cards.ts';
@@ -15,7 +15,7 @@ export function stopsOf(steps: readonly LessonStep[]): readonly Place[] {
   return [...stops, placeAt(steps.length)];
 }
 
-export interface HallAnswer {
+export interface AudienceAnswer {
   /** A card, or the numbers of nodes to which the same reply is given. */
   readonly name: string;
   readonly text: string;
@@ -23,9 +23,9 @@ export interface HallAnswer {
   readonly reply: string;
 }
 
-/** What the hall can answer, as who speaks to it needs it. */
-export function answersOf({ choices }: Question): readonly HallAnswer[] {
-  const answers: HallAnswer[] = [];
+/** What the audience can answer, as who speaks to it needs it. */
+export function answersOf({ choices }: Question): readonly AudienceAnswer[] {
+  const answers: AudienceAnswer[] = [];
   for (const [i, { node, text, isRight, reply }] of choices.entries()) {
     const same = node === 0 ? -1 : answers.findIndex((answer) => answer.isRight === isRight && answer.reply === reply);
     const before = answers[same];

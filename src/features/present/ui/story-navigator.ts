@@ -5,7 +5,7 @@ import type { Session } from '#session';
 import { leaveStory } from '#ui/kit/rules.ts';
 import { turnStory } from '#ui/kit/run.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
-import { BEATS, type Road } from './show.ts';
+import { SCENES, type SceneNavigator } from './show.ts';
 
 export function coversSlide(): boolean {
   return currentRoute().covered?.screen === 'present';
@@ -18,8 +18,8 @@ async function turn(session: Session, direction: 1 | -1): Promise<void> {
   uncoverScreen();
 }
 
-export const STORY: Road = {
-  ...BEATS,
+export const STORY: SceneNavigator = {
+  ...SCENES,
   next: (session) => turn(session, 1),
   previous: (session) => turn(session, -1),
   first: async (session) => storyOf(session)?.comparison.showStart(),

@@ -1,21 +1,21 @@
 /** The text of a presented lesson: a scene with its note, or a question with its choices. */
 
 import type { ReactNode } from 'react';
-import { type CourseRun, decisionWords, type HallAnswer, saidIn, situationText } from '#scenario';
+import { type AudienceAnswer, type CourseRun, decisionWords, saidIn, situationText } from '#scenario';
 import { isPaced } from '#session';
 import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
 import { nextTitleOf, titleOf, useLessonOnStage, withWholeAssignments } from '#ui/kit/lesson.ts';
 import { useIsOnTheWay } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
 import cards from './card.module.css';
-import { type HallScene, useHallScene } from './hall.ts';
 import { useSlideNarration } from './playback-words.ts';
 import styles from './present.module.css';
+import { type PresentedStop, usePresentedStop } from './presented-lesson.ts';
 import { outcomeWithLines, SlideNarrationAnnouncer, SlideOutcome } from './slide-outcome.tsx';
 
-export function HallWords() {
+export function StopWords() {
   const { screen } = useText();
-  const scene = useHallScene();
+  const scene = usePresentedStop();
   useLessonOnStage(scene);
   const stop = scene?.step && `${scene.run.steps.indexOf(scene.step)} ${scene.isAsked}`;
   return (
@@ -57,7 +57,7 @@ function Narration(): ReactNode {
   );
 }
 
-function Asked({ question, answers }: HallScene) {
+function Asked({ question, answers }: PresentedStop) {
   const { present, language } = useText();
   return (
     <>
@@ -71,7 +71,7 @@ function Asked({ question, answers }: HallScene) {
 /** Four choices with more characters than this stand in two columns. */
 const ONE_ROW = 64;
 
-function Answers({ of }: { readonly of: readonly HallAnswer[] }) {
+function Answers({ of }: { readonly of: readonly AudienceAnswer[] }) {
   const { present } = useText();
   const isPaired = of.length === 4 && of.map(({ text }) => text).join('').length > ONE_ROW;
   return (
@@ -90,7 +90,7 @@ function Answers({ of }: { readonly of: readonly HallAnswer[] }) {
   );
 }
 
-function Told({ run, step, isEnd, answers }: HallScene) {
+function Told({ run, step, isEnd, answers }: PresentedStop) {
   const text = useText();
   const { present } = text;
   const { steps } = run;

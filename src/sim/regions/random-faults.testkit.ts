@@ -12,7 +12,7 @@ const MACHINES = 5;
 const GAP = 60_000;
 const HEALING = 6_000_000;
 
-export interface Weather {
+export interface RandomFaults {
   readonly run: LocalRun;
   /** Undefined: all is as it must be. */
   readonly broken: string | undefined;
@@ -56,7 +56,12 @@ class PassingRun extends LocalRun {
 }
 
 /** `acts`: how many; `more`: of the cluster; `look`: sees each frame, and the run keeps none. */
-export function inWeather(seed: number, acts: number, more: Partial<ClusterSetup> = {}, look?: (frame: Frame) => void): Weather {
+export function withRandomFaults(
+  seed: number,
+  acts: number,
+  more: Partial<ClusterSetup> = {},
+  look?: (frame: Frame) => void,
+): RandomFaults {
   const chance = new Random(seed, 0x7e9);
   const setup = { ...setupBy(chance), ...more };
   const run = look === undefined ? new LocalRun(setup, seed) : new PassingRun(setup, seed, look);

@@ -1,13 +1,13 @@
-/** A lesson that is presented: which stop of it the hall sees, and the ways to the others. */
+/** A lesson that is presented: which stop of it the audience sees, and the ways to the others. */
 
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { currentRoute } from '#page/route.ts';
 import {
+  type AudienceAnswer,
   answersOf,
   type CourseId,
   type CourseRun,
-  type HallAnswer,
   type LessonStep,
   type Place,
   type Question,
@@ -20,7 +20,7 @@ import { continuesFreePlay, freePlayStart, useSlide } from '#ui/kit/free-play.ts
 import { type OpenLesson, openLesson, openLessonRun, playTo, reach, stepReached, useLectureRun, useLesson } from '#ui/kit/lesson.ts';
 import { coveredStop, deckPlaceOf, keepStopWhenCovered, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
-import type { Road } from './show.ts';
+import type { SceneNavigator } from './show.ts';
 
 /** Before the first stop: the lesson's title. A lecture has its own title slide instead. */
 const COVER = -1;
@@ -54,7 +54,7 @@ export function presentedStops({ steps, of }: CourseRun): readonly Place[] {
 }
 
 /** Presents the open lesson from where it was left. Returns why it cannot be played, if so. */
-export function useHall(): string | undefined {
+export function usePresentation(): string | undefined {
   const session = useSession();
   const { run, failure } = useLectureRun(usePresentedLesson(), true);
   useEffect(() => {
@@ -101,7 +101,7 @@ function startOf(run: CourseRun, isFirst: boolean): number {
   return step === 0 && place === undefined && asksQuestions(run.of) ? COVER : stops.findIndex((stop) => stop.step === step);
 }
 
-export interface HallScene {
+export interface PresentedStop {
   readonly run: CourseRun;
   /** Undefined before the first stop and after the last. */
   readonly step: LessonStep | undefined;
@@ -110,21 +110,21 @@ export interface HallScene {
   readonly stop: number;
   /** The stage shows the stop's own step, which its text describes. */
   readonly isAtStop: boolean;
-  /** What the hall is asked, or has just been. */
+  /** What the audience is asked, or has just been. */
   readonly question: Question | undefined;
   readonly isAsked: boolean;
-  readonly answers: readonly HallAnswer[];
+  readonly answers: readonly AudienceAnswer[];
 }
 
-export function useHallScene(): HallScene | undefined {
+export function usePresentedStop(): PresentedStop | undefined {
   const session = useSession();
   store();
   useSessionState(({ cursor }) => session.frame(cursor));
-  return hallScene(session);
+  return presentedStop(session);
 }
 
-/** On the way to a stop the hall sees the one before: what is played is the answer. Undefined: no lesson is presented. */
-export function hallScene(session: Session): HallScene | undefined {
+/** On the way to a stop the audience sees the one before: what is played is the answer. Undefined: no lesson is presented. */
+export function presentedStop(session: Session): PresentedStop | undefined {
   const { run, at } = store.getState();
   if (run === undefined) return undefined;
   const { cursor } = session.store.getState();
@@ -144,7 +144,7 @@ export function hallScene(session: Session): HallScene | undefined {
   };
 }
 
-export const onHall = store.subscribe;
+export const onPresentationChange = store.subscribe;
 
 export function isTextSlide(): boolean {
   const place = deckPlaceOf(currentRoute());
@@ -260,7 +260,7 @@ async function reset(session: Session): Promise<void> {
   await playTo(session, run, restAt(run, at));
 }
 
-export const STOPS: Road = { ready, next, previous, first, last, reset };
+export const STOPS: SceneNavigator = { ready, next, previous, first, last, reset };
 
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
   if (!isOwn(session, run)) await openLessonRun(session, run, restAt(run, at - 1));

@@ -3,12 +3,12 @@ import type { NodeConfig, NodeInput } from '#node';
 import type { NodeId } from '#raft';
 import { attempt, attemptNow } from '../attempt.ts';
 import { databaseName, deleteDatabase, type Identity, listNames } from './databases.ts';
-import type { DiskFiles, MachineHost, MachineRoom, Trouble } from './machines.ts';
+import type { DiskFiles, MachineHost, NodePool, Trouble } from './machines.ts';
 import { WorkerHost } from './worker-host.ts';
 
 /** `identity` may be pending, since it takes a lock; as a function it may also change. `patience`: see worker-host.ts. */
-export function workerRoom(identity: Promise<Identity> | (() => Promise<Identity>), patience?: number): MachineRoom {
-  return new WorkerRoom(typeof identity === 'function' ? identity : () => identity, patience);
+export function workerPool(identity: Promise<Identity> | (() => Promise<Identity>), patience?: number): NodePool {
+  return new WorkerPool(typeof identity === 'function' ? identity : () => identity, patience);
 }
 
 /** Attempts to start a node on a database before its disk is kept in memory. */
@@ -23,7 +23,7 @@ const REFUSALS: ReadonlySet<Trouble> = new Set<Trouble>(['no-disk', 'storage-quo
 /** How long the browser may take to list its databases. Milliseconds. */
 const LISTING_PATIENCE = 1_000;
 
-class WorkerRoom implements MachineRoom {
+class WorkerPool implements NodePool {
   readonly #identity: () => Promise<Identity>;
   readonly #patience: number | undefined;
   /** Why the disks are kept in memory; undefined while they are in databases. Only a refusal outlasts the open run. */

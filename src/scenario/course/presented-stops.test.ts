@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { answersOf, stopsOf } from './hall.ts';
 import { lessonPlayed } from './played.testkit.ts';
+import { answersOf, stopsOf } from './presented-stops.ts';
 
-test('a hall sees each step, then its question, and after the last step the end', () => {
+test('an audience sees each step, then its question, and after the last step the end', () => {
   const { steps } = lessonPlayed('06-partition');
   const asked = steps.filter(({ question }) => question !== undefined).length;
   const stops = stopsOf(steps);

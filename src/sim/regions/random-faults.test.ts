@@ -9,11 +9,11 @@ import { Borders, isBare } from './monitor-borders.ts';
 import { placementFindings } from './monitor-placement.ts';
 import type { Operator } from './placement/operator.ts';
 import { labRules, type Scheduler } from './placement/rules.ts';
-import { inWeather } from './weather.testkit.ts';
+import { withRandomFaults } from './random-faults.testkit.ts';
 
 /** More: `npm run regions-chaos`, five million events of which are a test (scripts/campaign.testkit.ts). */
 test('a member that a split has just made acknowledges nothing that is not on its slow disk', () => {
-  expect(inWeather(208, 120, { flushLatency: 15_000 }).broken).toBeUndefined();
+  expect(withRandomFaults(208, 120, { flushLatency: 15_000 }).broken).toBeUndefined();
 });
 
 const INFO: RegionInfo = { region: 1, from: 'a', to: 'm', epoch: { members: 3, keys: 2 }, members: [[1, 0]] };
