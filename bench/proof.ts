@@ -19,7 +19,7 @@ export function measureBreadth(states: number): number {
   const began = cpuMillis();
   const bounds = { depth: 12, campaigns: 2, requests: 1, crashes: 1 };
   const search = new BreadthSearch({ voters: 3, brokenRules: [], bounds, states });
-  search.goOnUntil();
+  search.advanceUntil();
   if (search.found !== undefined) throw new Error(`a sound cluster breaks ${search.found.property}`);
   return Math.round((search.progress.states / (cpuMillis() - began)) * 1_000);
 }

@@ -8,7 +8,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { emptyReport, PROBES, reportIn } from '#proof';
+import { emptyReport, PROBES, parseReport } from '#proof';
 import { NODE_FLAGS } from './testing/node-flags.ts';
 
 const IS_WHOLE = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
@@ -52,7 +52,7 @@ export function dailyCampaign(shard: number): void {
       '--out',
       out,
     );
-    report = (existsSync(out) ? reportIn(readFileSync(out, 'utf8')) : undefined) ?? expect.fail(said);
+    report = (existsSync(out) ? parseReport(readFileSync(out, 'utf8')) : undefined) ?? expect.fail(said);
     rmSync(folder, { recursive: true });
     expect(report.failures).toEqual([]);
     expect(report.runs).toBe(RUNS / 2);

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { type CampaignReport, emptyReport, PROBES, reportIn } from '#proof';
+import { type CampaignReport, emptyReport, PROBES, parseReport } from '#proof';
 import { chaosCommand } from '../src/cli/chaos.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-chaos-'));
@@ -18,7 +18,7 @@ async function chaos(...args: readonly string[]) {
 }
 
 function written(name: string): CampaignReport {
-  return reportIn(readFileSync(file(name), 'utf8')) ?? expect.unreachable();
+  return parseReport(readFileSync(file(name), 'utf8')) ?? expect.unreachable();
 }
 
 function save(name: string, report: unknown): string {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
-import { type Raced, racedIn, raceText } from '#proof';
+import { parseRaceTable, type RaceResult, raceText } from '#proof';
 import { decodeLink, presetScenario, runScenario } from '#scenario';
 import { counterexampleCommand } from '../src/cli/counterexample.ts';
 import { NODE_FLAGS } from './testing/node-flags.ts';
@@ -69,7 +69,7 @@ test('on two threads as much is looked at, and the same is said, as on one', asy
   expect(two).toBe(one);
 });
 
-const ROW: Raced = {
+const ROW: RaceResult = {
   rule: 'M06',
   hits: 4,
   searches: 5,
@@ -79,15 +79,24 @@ const ROW: Raced = {
   acts: 2,
   link: 239,
 };
-const MISSED: Raced = { ...ROW, rule: 'M10', hits: 0, events: undefined, broken: [], strategies: [], acts: undefined, link: undefined };
+const MISSED: RaceResult = {
+  ...ROW,
+  rule: 'M10',
+  hits: 0,
+  events: undefined,
+  broken: [],
+  strategies: [],
+  acts: undefined,
+  link: undefined,
+};
 
 test('the table of a race can be read again', () => {
   const text = raceText([MISSED, ROW], 1, 300_000);
-  expect(racedIn(text)).toEqual([ROW, MISSED]);
+  expect(parseRaceTable(text)).toEqual([ROW, MISSED]);
   expect(text).toContain(
     '1 of 2 rules are found, 0 of them by every search. Medians over rules: 1096 events, 2 acts, links of 239 characters.',
   );
-  expect(racedIn(text.replace('M10 ackIndex', 'M99 gone'))).toEqual([ROW]);
+  expect(parseRaceTable(text.replace('M10 ackIndex', 'M99 gone'))).toEqual([ROW]);
 });
 
 test('a race writes the lines of the rules that it ran, and leaves the others', async () => {
@@ -96,7 +105,7 @@ test('a race writes the lines of the rules that it ran, and leaves the others', 
   const { code, said } = await counterexample('M02', '--race', '--events', '3000', '--out', out);
   expect(code).toBe(0);
   expect(said).toMatch(/^\| M02 savedState \| 5 of 5 \| \d+ \| write-ahead/);
-  const rows = racedIn(readFileSync(out, 'utf8'));
+  const rows = parseRaceTable(readFileSync(out, 'utf8'));
   expect(rows[1]).toEqual(MISSED);
   expect(rows[0]).toMatchObject({ rule: 'M02', hits: 5, searches: 5, broken: ['write-ahead'] });
   expect(rows[0]?.link).toBeGreaterThan(100);

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { type Endpoint, expose, wrap } from 'comlink';
-import { type Breadth, type BreadthProgress, type BreadthReport, BreadthShare, breadthTogether } from '#proof';
+import { type Breadth, type BreadthProgress, type BreadthReport, BreadthShare, parallelBreadthSearch } from '#proof';
 import type { Share } from './threads.ts';
 
 /** What one of the threads does, and where it is asked to. */
@@ -32,7 +32,7 @@ export async function exploredByThreads(
   try {
     return await new Promise((resolve, reject) => {
       const others = Array.from({ length: threads - 1 }, (_, i) => begin(i + 1, reject));
-      breadthTogether(breadth, others, { tell }).then(resolve, reject);
+      parallelBreadthSearch(breadth, others, { onProgress: tell }).then(resolve, reject);
     });
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));

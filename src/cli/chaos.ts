@@ -8,8 +8,8 @@ import {
   describeFailure,
   emptyReport,
   isSound,
-  joined,
-  reportIn,
+  mergeReports,
+  parseReport,
   reportText,
   type Shard,
   seedsOf,
@@ -104,7 +104,7 @@ async function campaign(values: Values<typeof CHAOS.options>, spread: Spread, te
   let report = emptyReport(`seed ${seed} shard ${shard.index}/${shard.of}${membership ? ` membership ${membership}` : ''}`);
   const threads = wholeNumber(values.threads ?? String(availableParallelism()), '--threads', 1);
   for await (const found of spread({ seed, runs: minutes > 0 ? Number.POSITIVE_INFINITY : runs, twice, shard, membership }, threads)) {
-    report = joined(report, found);
+    report = mergeReports(report, found);
     const total = minutes > 0 ? '' : ` of ${Math.ceil((runs - shard.index) / shard.of)}`;
     terminal.progress?.(`${report.runs}${total} runs, ${report.events} events, ${report.failures.length} failures`);
     if (minutes > 0 && performance.now() - began > minutes * 60_000) break;
@@ -140,7 +140,7 @@ function minutesIn(text = '0'): number {
 
 function merged(files: readonly string[], program: string): CampaignReport {
   if (files.length === 0) throw new UsageError('--merge: names of files are needed.');
-  const whole = files.map((file) => read(file, program)).reduce(joined);
+  const whole = files.map((file) => read(file, program)).reduce(mergeReports);
   const twice = whole.parts.find((part, i) => whole.parts.indexOf(part) !== i);
   if (twice !== undefined) throw new UsageError(`${twice} is in these files twice, and would be counted twice.`);
   return whole;
@@ -153,7 +153,7 @@ function read(file: string, program: string): CampaignReport {
   } catch (error) {
     throw new UsageError(`${file} cannot be read: ${error instanceof Error ? error.message : error}.`);
   }
-  const report = reportIn(text);
+  const report = parseReport(text);
   if (report === undefined)
     throw new UsageError(`${file} is no report of a campaign, or not a whole one: ${program} --out FILE writes one.`);
   return report;

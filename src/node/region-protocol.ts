@@ -72,7 +72,7 @@ interface Envelope {
 }
 
 /** A Raft message with its region header. */
-export interface Letter extends Message {
+export interface RegionMessage extends Message {
   readonly envelope?: Envelope;
 }
 

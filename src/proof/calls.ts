@@ -17,18 +17,18 @@ export class History {
 
   /** All calls that took effect or may have, in the order asked. */
   operations(): readonly Operation[] {
-    return this.#records.all().flatMap((record) => filledIn(record) ?? []);
+    return this.#records.all().flatMap((record) => completedOperation(record) ?? []);
   }
 
   /** What clients alone know: a call without an answer may take effect at any time, or never. */
   seenByClients(): readonly Operation[] {
-    return this.#records.all().flatMap((record) => told(record) ?? []);
+    return this.#records.all().flatMap((record) => clientOperation(record) ?? []);
   }
 }
 
 /** What clients were told, and what the run knows beside. Undefined: it has had no effect. */
-export function filledIn(record: CallRecord): Operation | undefined {
-  const operation = told(record);
+export function completedOperation(record: CallRecord): Operation | undefined {
+  const operation = clientOperation(record);
   if (operation === undefined) return undefined;
   const { index, appliedIn } = record;
   const placed = index === undefined ? operation : { ...operation, at: index };
@@ -37,7 +37,7 @@ export function filledIn(record: CallRecord): Operation | undefined {
 }
 
 /** What clients were told. Undefined: it is known to have had no effect. */
-export function told({ call: { call, op, askedIn, status, result }, endedIn }: CallRecord): Operation | undefined {
+export function clientOperation({ call: { call, op, askedIn, status, result }, endedIn }: CallRecord): Operation | undefined {
   const operation = { call, op, asked: askedIn };
   if (status !== 'answered' || result === undefined || endedIn === undefined)
     return { ...operation, ended: NEVER, result: { type: 'unknown' } };

@@ -86,7 +86,7 @@ export function describeFailure(failure: Failure): { readonly what: string; read
   }
 }
 
-export function joined(a: CampaignReport, b: CampaignReport): CampaignReport {
+export function mergeReports(a: CampaignReport, b: CampaignReport): CampaignReport {
   return {
     parts: [...a.parts, ...b.parts],
     runs: a.runs + b.runs,
@@ -107,7 +107,7 @@ function sum(a: Readonly<Record<string, number>>, b: Readonly<Record<string, num
 }
 
 /** A report that somebody has written; undefined: this is none. */
-export function reportIn(text: string): CampaignReport | undefined {
+export function parseReport(text: string): CampaignReport | undefined {
   let found: unknown;
   try {
     found = JSON.parse(text);
@@ -132,18 +132,18 @@ function isNumber(value: unknown): boolean {
 }
 
 /** What the campaign never met. */
-function unmet({ probes }: CampaignReport): readonly string[] {
+function unreachedProbes({ probes }: CampaignReport): readonly string[] {
   return PROBES.filter((name) => (probes[name] ?? 0) === 0);
 }
 
 /** Nothing failed, and a campaign that is big enough has met everything. */
 export function isSound(report: CampaignReport): boolean {
-  return report.failures.length === 0 && (report.runs < PROBES_FROM || unmet(report).length === 0);
+  return report.failures.length === 0 && (report.runs < PROBES_FROM || unreachedProbes(report).length === 0);
 }
 
 export function reportText(report: CampaignReport): string {
   const { runs, events, executed, seconds, liveness, failures } = report;
-  const missing = unmet(report);
+  const missing = unreachedProbes(report);
   const met = `${PROBES.length - missing.length} of ${PROBES.length} probes reached`;
   const ends = Object.entries(liveness).map(([outcome, count]) => `${count} ${outcome}`);
   return [

@@ -1,11 +1,11 @@
 /** Runs that once raised a false alarm: sound, and each at the edge of what a check may ask. */
 import { expect, test } from 'vitest';
 import { type ChaosRun, chaosRun } from './chaos.ts';
-import type { Oddity, Strategy } from './swarm.ts';
+import type { ExtraFault, Strategy } from './swarm.ts';
 
-/** Runs that were found before there were oddities go on without. */
-function sound(seed: number, strategy: Strategy, oddities: readonly Oddity[] = []): ChaosRun {
-  const run = chaosRun(seed, { strategy, oddities });
+/** Runs that were found before there were extraFaults go on without. */
+function sound(seed: number, strategy: Strategy, extraFaults: readonly ExtraFault[] = []): ChaosRun {
+  const run = chaosRun(seed, { strategy, extraFaults });
   expect(run.failure).toBeUndefined();
   return run;
 }

@@ -3,13 +3,13 @@ import { type BreakId, Random } from '#raft';
 import type { Scenario } from '#scenario';
 import type { ClusterSetup, Frame, FrameNumber, Violation } from '#sim';
 import { History } from './calls.ts';
-import { DrivenRun, type Timed } from './driven-run.ts';
+import { DrivenRun, type TimedCommand } from './driven-run.ts';
 import { Driver } from './driver.ts';
+import { ExtraFaults } from './extra-faults.ts';
 import { checkLinearizable } from './linearizability.ts';
 import { checkLiveness, type Liveness } from './liveness.ts';
-import { Oddities } from './oddities.ts';
 import { type Counts, Probes } from './probes.ts';
-import { drawSwarm, type Oddity, type Strategy } from './swarm.ts';
+import { drawSwarm, type ExtraFault, type Strategy } from './swarm.ts';
 
 /** Why a run is not right. */
 export type Failure =
@@ -33,7 +33,7 @@ export interface ChaosRun {
   /** The run as a scenario, with everything that was done. */
   readonly scenario: Scenario;
   /** The same acts by their times, for whoever takes some of them away. */
-  readonly timed: readonly Timed[];
+  readonly timed: readonly TimedCommand[];
 }
 
 export interface ChaosOptions {
@@ -44,7 +44,7 @@ export interface ChaosOptions {
   readonly events?: number;
   readonly liveness?: boolean;
   /** By default drawn. None: the run is what it was before there were any. */
-  readonly oddities?: readonly Oddity[];
+  readonly extraFaults?: readonly ExtraFault[];
   /** Ends the run where it holds, as a violation would. */
   readonly goal?: (frame: Frame) => boolean;
 }
@@ -52,17 +52,17 @@ export interface ChaosOptions {
 /** What the checker of histories may visit for a key whose answers the log's own order does not explain. */
 const CONFIGURATIONS = 200_000;
 
-/** Streams of chance of one run. */
-const STREAM = { length: 1, swarm: 2, troubles: 3, core: 4, oddities: 5 };
+/** Streams of random of one run. */
+const STREAM = { length: 1, swarm: 2, faults: 3, core: 4, extraFaults: 5 };
 
 export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
   const { strategy = 'swarm', brokenRules = [], liveness = true, membership } = options;
-  const odd = new Random(seed, STREAM.oddities);
+  const odd = new Random(seed, STREAM.extraFaults);
   const drawn = drawSwarm(new Random(seed, STREAM.swarm), odd, strategy, brokenRules);
   const swarm = {
     ...drawn,
     cluster: { ...drawn.cluster, ...(membership && { membership }) },
-    oddities: options.oddities ?? drawn.oddities,
+    extraFaults: options.extraFaults ?? drawn.extraFaults,
   };
   const events = options.events ?? drawLength(new Random(seed, STREAM.length));
   const [probes, history] = [new Probes(), new History()];
@@ -70,8 +70,8 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
     probes.note(frame);
     history.note(frame);
   });
-  const troubles = new Random(seed, STREAM.troubles);
-  safetyPhase(run, new Driver(swarm, troubles, new Oddities(swarm, odd)), troubles, events, options.goal);
+  const faults = new Random(seed, STREAM.faults);
+  safetyPhase(run, new Driver(swarm, faults, new ExtraFaults(swarm, odd)), faults, events, options.goal);
   const reached = options.goal?.(run.head) === true;
   const isPromised = run.head.violations.length === 0 && !restsOnClocks(swarm.cluster);
   let failure = violationIn(run.head) ?? (isPromised ? linearizabilityIn(history) : undefined);
@@ -91,19 +91,19 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
   };
 }
 
-function safetyPhase(run: DrivenRun, driver: Driver, chance: Random, events: number, goal: ChaosOptions['goal']): void {
+function safetyPhase(run: DrivenRun, driver: Driver, random: Random, events: number, goal: ChaosOptions['goal']): void {
   while (run.head.number < events) {
     const command = driver.next(run);
     if (command !== undefined) run.act(command);
-    else if (!run.step()) run.act({ type: 'restart', node: 1 + chance.below(run.head.nodes.length) });
+    else if (!run.step()) run.act({ type: 'restart', node: 1 + random.below(run.head.nodes.length) });
     if (run.head.violations.length > 0 || goal?.(run.head) === true) return;
   }
 }
 
 /** From 200 to 2,000: as often between 200 and 400 as between 1,000 and 2,000. */
-function drawLength(chance: Random): number {
-  const doubled = 200 * (1 << chance.below(3));
-  return doubled + chance.below(doubled + 200);
+function drawLength(random: Random): number {
+  const doubled = 200 * (1 << random.below(3));
+  return doubled + random.below(doubled + 200);
 }
 
 export function violationIn({ violations }: Frame): Failure | undefined {

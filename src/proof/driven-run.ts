@@ -4,18 +4,18 @@ import type { Act, Scenario } from '#scenario';
 import { type ClusterSetup, type Command, type Flight, type Frame, LIMITS, LocalRun, type RunOptions, type VirtualTime } from '#sim';
 
 /** A command at a time: what stays the same when other commands are taken away, while numbers of frames and messages do not. */
-export interface Timed {
+export interface TimedCommand {
   readonly time: VirtualTime;
   /** Events of exactly this time that come before it. */
   readonly after: number;
   readonly command: Command;
   /** The message that the command names: the `nth` on its way (from 0) from there to there of that kind. */
-  readonly about?: About;
+  readonly about?: MessageRef;
   /** Present if the command came between two events, at exactly this time. */
   readonly at?: VirtualTime;
 }
 
-interface About {
+interface MessageRef {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: MessageType;
@@ -25,7 +25,7 @@ interface About {
 export class DrivenRun {
   readonly cluster: ClusterSetup;
   readonly seed: number;
-  readonly timed: Timed[] = [];
+  readonly timed: TimedCommand[] = [];
   readonly #run: LocalRun;
   readonly #acts: Act[] = [];
   readonly #watch: (frame: Frame) => void;
@@ -60,14 +60,14 @@ export class DrivenRun {
   }
 
   /** Whether all has happened that happened before the command. */
-  isTimeFor({ time, after }: Timed): boolean {
+  isTimeFor({ time, after }: TimedCommand): boolean {
     const due = this.due();
     if (due === undefined || due > time) return true;
     return due === time && this.head.time === time && this.#eventsNow >= after;
   }
 
   /** The same command in this run; undefined if its message is not on its way here. */
-  actAgain({ command, about, at }: Timed): void {
+  actAgain({ command, about, at }: TimedCommand): void {
     if (about === undefined) this.act(command, at);
     else {
       const flight = this.head.flights.filter((other) => isAbout(other, about))[about.nth];
@@ -96,7 +96,7 @@ export class DrivenRun {
   }
 }
 
-function aboutOf({ flights }: Frame, command: Command): About | undefined {
+function aboutOf({ flights }: Frame, command: Command): MessageRef | undefined {
   if (!('message' in command)) return undefined;
   const flight = flights.find(({ id }) => id === command.message);
   if (flight === undefined) return undefined;
@@ -105,12 +105,12 @@ function aboutOf({ flights }: Frame, command: Command): About | undefined {
   return { from, to, type, nth: alike.indexOf(flight) };
 }
 
-function isAbout({ message }: Flight, { from, to, type }: Omit<About, 'nth'>): boolean {
+function isAbout({ message }: Flight, { from, to, type }: Omit<MessageRef, 'nth'>): boolean {
   return message.from === from && message.to === to && message.type === type;
 }
 
 /** Does each command once all that was due before it has happened; goes on until `isOver`, the world is quiet, or there are `most` frames. */
-export function play(run: DrivenRun, timed: readonly Timed[], most: number, isOver: (frame: Frame) => boolean): boolean {
+export function play(run: DrivenRun, timed: readonly TimedCommand[], most: number, isOver: (frame: Frame) => boolean): boolean {
   let next = 0;
   while (run.head.number < most) {
     const command = timed[next];

@@ -5,7 +5,7 @@
  * clients could not rule out either, so a linearization found there is one for clients. Only if there is none is everything tried that clients cannot rule out.
  */
 import type { CallRecord } from '#sim';
-import { filledIn, told } from './calls.ts';
+import { clientOperation, completedOperation } from './calls.ts';
 import { BUDGET, orderInLog } from './linearizability.ts';
 import type { Operation } from './operation.ts';
 import { checkKey, explains } from './wgl.ts';
@@ -20,12 +20,12 @@ export type CallsVerdict =
 
 /** `records`: all calls of one key, in the order asked. */
 export function verdictOfKey(records: readonly CallRecord[], budget: number = BUDGET): CallsVerdict {
-  const known = records.flatMap((record) => filledIn(record) ?? []);
+  const known = records.flatMap((record) => completedOperation(record) ?? []);
   const inLog = orderInLog(known);
   if (inLog !== undefined && explains(known, inLog)) return { verdict: 'linearizable', order: named(known, inLog) };
   const quick = checkKey(known, budget).result;
   if (quick.verdict === 'linearizable') return { verdict: 'linearizable', order: named(known, quick.order) };
-  const seen = records.flatMap((record) => told(record) ?? []);
+  const seen = records.flatMap((record) => clientOperation(record) ?? []);
   const { result } = checkKey(seen, budget);
   if (result.verdict === 'unknown') return { verdict: 'unknown', budget };
   const order = named(seen, result.order);

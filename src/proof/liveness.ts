@@ -7,7 +7,7 @@ import { NONE, type NodeId, type Random } from '#raft';
 import type { Frame, VirtualTime } from '#sim';
 import { hasMajority, LIMITS, lastIdOf, lastIndexOf, leaderOf, nodeOf, TICK_PER_MILLE } from '#sim';
 import type { DrivenRun } from './driven-run.ts';
-import { isFiltered } from './oddities.ts';
+import { isFiltered } from './extra-faults.ts';
 
 export type Liveness =
   | { readonly outcome: 'alive'; readonly core: readonly NodeId[] }
@@ -18,7 +18,7 @@ export type Liveness =
   | { readonly outcome: 'stuck'; readonly core: readonly NodeId[]; readonly missing: 'leader' | 'commit' | 'convergence' };
 
 /**
- * Bounds in election timeouts (the longest that can be drawn). Without pre-votes every hopeless candidate puts the others' timers back, and only chance lets the
+ * Bounds in election timeouts (the longest that can be drawn). Without pre-votes every hopeless candidate puts the others' timers back, and only random lets the
  * one that can win be first.
  */
 const LEADER_WITHIN = 10;
@@ -31,8 +31,8 @@ const QUICK = { latency: 8_000, jitter: 6_000, flush: 1_500 };
 
 const ALIVE = 'alive';
 
-export function checkLiveness(run: DrivenRun, chance: Random): Liveness {
-  const core = chooseCore(run.head, chance);
+export function checkLiveness(run: DrivenRun, random: Random): Liveness {
+  const core = chooseCore(run.head, random);
   if (core === undefined) return { outcome: 'unrecoverable' };
   heal(run, core);
   const { electionTick, electionSpread = electionTick, tick } = run.cluster;
@@ -119,7 +119,7 @@ export function isDeadlocked({ nodes }: Frame, core: readonly NodeId[]): boolean
 }
 
 /** Machines that can be healed, less some of them, as long as the rest is a quorum of every configuration that a member is under. */
-function chooseCore(frame: Frame, chance: Random): readonly NodeId[] | undefined {
+function chooseCore(frame: Frame, random: Random): readonly NodeId[] | undefined {
   const whole = frame.nodes.filter(({ faults, incarnation, failure }) => {
     return incarnation > 0 && !faults.lost && !faults.damaged && failure?.code !== 'assumption-broken';
   });
@@ -130,7 +130,7 @@ function chooseCore(frame: Frame, chance: Random): readonly NodeId[] | undefined
   const leader = leaderOf(frame)?.id;
   for (const id of core.filter((other) => other !== leader)) {
     const without = core.filter((other) => other !== id);
-    if (without.length > 0 && chance.below(2) === 0 && isEnough(without)) core = without;
+    if (without.length > 0 && random.below(2) === 0 && isEnough(without)) core = without;
   }
   return core;
 }

@@ -5,12 +5,12 @@
  */
 import type { Scenario } from '#scenario';
 import { type ClusterSetup, type Command, DEFAULT_SETUP, type Frame } from '#sim';
-import { DrivenRun, play, type Timed } from './driven-run.ts';
+import { DrivenRun, play, type TimedCommand } from './driven-run.ts';
 
 interface Attempt {
   readonly cluster: ClusterSetup;
   readonly seed: number;
-  readonly timed: readonly Timed[];
+  readonly timed: readonly TimedCommand[];
 }
 
 /** True at the frame in which the run has failed, and in the same way. */
@@ -25,7 +25,7 @@ export interface Minimised {
 }
 
 /** How far it is. `acts`: of the smallest run so far that fails. */
-export interface Smaller {
+export interface MinimiseProgress {
   readonly tried: number;
   readonly acts: number;
 }
@@ -34,7 +34,12 @@ export interface Smaller {
  * Undefined if the run does not fail by its times. `most`: events that a run may take; `budget`: runs to try. A generator: it stops after every
  * run, so that whoever asks can breathe, or give up.
  */
-export function* minimise(attempt: Attempt, fails: Fails, most: number, budget: number): Generator<Smaller, Minimised | undefined> {
+export function* minimise(
+  attempt: Attempt,
+  fails: Fails,
+  most: number,
+  budget: number,
+): Generator<MinimiseProgress, Minimised | undefined> {
   let tried = 0;
   let best = attempt;
   const attemptFails = (candidate: Attempt): boolean => {

@@ -12,7 +12,7 @@ import { pick } from './swarm.ts';
 type Planned = (frame: Frame) => Command | undefined;
 
 /** Commands that belong together, one after the other. */
-export class Plans {
+export class CommandQueue {
   readonly #planned: Planned[] = [];
 
   add(planned: readonly (Command | Planned)[]): void {
@@ -28,39 +28,46 @@ export class Plans {
   }
 }
 
-type Moment = 'elected' | 'voted' | 'appended' | 'committed' | 'changed' | 'installed';
+type CriticalMoment = 'elected' | 'voted' | 'appended' | 'committed' | 'changed' | 'installed';
 
 /** Of so many moments of a kind one is seized, on average. */
-const SELDOM: Readonly<Record<Moment, number>> = { elected: 2, voted: 6, appended: 12, committed: 6, changed: 3, installed: 3 };
+const MOMENTS_PER_FAULT: Readonly<Record<CriticalMoment, number>> = {
+  elected: 2,
+  voted: 6,
+  appended: 12,
+  committed: 6,
+  changed: 3,
+  installed: 3,
+};
 
-export class Moments {
-  readonly #chance: Random;
+export class MomentFaults {
+  readonly #random: Random;
   #before: Frame | undefined;
 
-  constructor(chance: Random) {
-    this.#chance = chance;
+  constructor(random: Random) {
+    this.#random = random;
   }
 
   /** What is done about the newest frame. */
-  seize(frame: Frame): readonly Command[] {
+  next(frame: Frame): readonly Command[] {
     const before = this.#before;
     this.#before = frame;
     const { event } = frame;
-    if (event.type === 'command' || event.type === 'origin' || before === undefined) return this.#hurry(frame);
+    if (event.type === 'command' || event.type === 'origin' || before === undefined) return this.#hastenElection(frame);
     const [was, is] = [nodeOf(before.nodes, event.node), nodeOf(frame.nodes, event.node)];
     const moment = was !== undefined && is !== undefined && is.health === 'up' ? momentOf(was, is) : undefined;
-    if (moment === undefined || this.#chance.below(SELDOM[moment]) !== 0) return this.#hurry(frame);
-    return this.#strike(frame, event.node);
+    if (moment === undefined || this.#random.below(MOMENTS_PER_FAULT[moment]) !== 0) return this.#hastenElection(frame);
+    return this.#faultAt(frame, event.node);
   }
 
-  #strike({ nodes }: Frame, node: NodeId): readonly Command[] {
+  #faultAt({ nodes }: Frame, node: NodeId): readonly Command[] {
     const rest = nodes.map(({ id }) => id).filter((id) => id !== node);
-    const other = rest.length > 0 ? pick(this.#chance, rest) : node;
+    const other = rest.length > 0 ? pick(this.#random, rest) : node;
     const without = rest.filter((id) => id !== other);
-    return pick<readonly Command[]>(this.#chance, [
+    return pick<readonly Command[]>(this.#random, [
       [{ type: 'crash', node, survive: { keep: 0, tornBytes: 0 } }],
       [
-        { type: 'crash', node, survive: { keep: this.#chance.below(3), tornBytes: 0 } },
+        { type: 'crash', node, survive: { keep: this.#random.below(3), tornBytes: 0 } },
         { type: 'restart', node },
       ],
       [{ type: 'partition', groups: [[node], rest] }],
@@ -75,14 +82,14 @@ export class Moments {
   }
 
   /** Without a leader nothing happens for long: somebody who could lead asks for it. */
-  #hurry(frame: Frame): readonly Command[] {
-    if (leaderOf(frame) !== undefined || this.#chance.below(16) !== 0) return [];
+  #hastenElection(frame: Frame): readonly Command[] {
+    if (leaderOf(frame) !== undefined || this.#random.below(16) !== 0) return [];
     const ready = frame.nodes.filter(({ health, paused, promotable }) => health === 'up' && !paused && promotable);
-    return ready.length > 0 ? [{ type: 'campaign', node: pick(this.#chance, ready).id }] : [];
+    return ready.length > 0 ? [{ type: 'campaign', node: pick(this.#random, ready).id }] : [];
   }
 }
 
-function momentOf(was: NodeView, is: NodeView): Moment | undefined {
+function momentOf(was: NodeView, is: NodeView): CriticalMoment | undefined {
   if (is.state === 'StateLeader' && was.state !== 'StateLeader') return 'elected';
   if (is.conf !== was.conf) return 'changed';
   if (is.log.snapshot.index > was.log.snapshot.index) return 'installed';
@@ -92,8 +99,8 @@ function momentOf(was: NodeView, is: NodeView): Moment | undefined {
 }
 
 /** Kept replies, at most. */
-const ROOM = 12;
-const KEPT: readonly MessageType[] = [
+const MAX_HELD_COPIES = 12;
+const DELAYED_TYPES: readonly MessageType[] = [
   'MsgAppResp',
   'MsgVoteResp',
   'MsgHeartbeatResp',
@@ -104,23 +111,23 @@ const KEPT: readonly MessageType[] = [
 ];
 
 /** Copies of messages are kept and come back later. The messages themselves arrive. */
-export class Museum {
-  readonly #chance: Random;
+export class DelayedReplies {
+  readonly #random: Random;
   readonly #kinds: readonly MessageType[];
 
-  constructor(chance: Random) {
-    this.#chance = chance;
-    this.#kinds = [pick(chance, KEPT.slice(0, 3)), pick(chance, KEPT.slice(0, 3)), pick(chance, KEPT)];
+  constructor(random: Random) {
+    this.#random = random;
+    this.#kinds = [pick(random, DELAYED_TYPES.slice(0, 3)), pick(random, DELAYED_TYPES.slice(0, 3)), pick(random, DELAYED_TYPES)];
   }
 
-  visit(frame: Frame): readonly (Command | Planned)[] {
+  next(frame: Frame): readonly (Command | Planned)[] {
     const { event, flights, nodes } = frame;
     if (event.type === 'command') return [];
     const kept = flights.filter(({ status, copyOf }) => status === 'held' && copyOf > 0);
     const wanted = kept.filter(({ message }) => isWanted(nodeOf(nodes, message.to), message));
-    if (wanted.length > 0 && this.#chance.below(8) === 0) return [{ type: 'deliver', message: pick(this.#chance, wanted).id }];
-    if (this.#chance.below(24) === 0) return this.#depose(frame);
-    if (kept.length >= ROOM || this.#chance.below(4) !== 0) return [];
+    if (wanted.length > 0 && this.#random.below(8) === 0) return [{ type: 'deliver', message: pick(this.#random, wanted).id }];
+    if (this.#random.below(24) === 0) return this.#depose(frame);
+    if (kept.length >= MAX_HELD_COPIES || this.#random.below(4) !== 0) return [];
     const newest = flights.findLast(
       ({ status, copyOf, message }) => status === 'flying' && copyOf === 0 && this.#kinds.includes(message.type),
     );
@@ -133,7 +140,7 @@ export class Museum {
     const leader = leaderOf(frame);
     const rest = frame.nodes.filter(({ id, health }) => id !== leader?.id && health === 'up');
     if (rest.length === 0) return [];
-    const next: Command = { type: 'campaign', node: pick(this.#chance, rest).id };
+    const next: Command = { type: 'campaign', node: pick(this.#random, rest).id };
     if (leader === undefined) return [next];
     const clogged = frame.links.some(({ hold }) => hold);
     if (clogged) return [{ type: 'heal-all' }];

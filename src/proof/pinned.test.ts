@@ -21,5 +21,5 @@ for (const id of BREAK_IDS) {
 
 test('what a paused machine still has to apply comes before what ends at the very moment in which it goes on', () => {
   // Here the table of node 3 once lacked four entries.
-  expect(chaosRun(9_002_099, { strategy: 'delays', oddities: [], liveness: false }).failure).toBeUndefined();
+  expect(chaosRun(9_002_099, { strategy: 'delays', extraFaults: [], liveness: false }).failure).toBeUndefined();
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { presetScenario, runScenario } from '#scenario';
 import { DEFAULT_SETUP, type Frame } from '#sim';
 import { goalOf, PREDICATES, type PredicateName } from './predicates.ts';
-import { type Found, search } from './search.ts';
+import { type SearchHit, search } from './search.ts';
 
 const TIMEOUT = DEFAULT_SETUP.electionTick * DEFAULT_SETUP.tick;
 
@@ -14,7 +14,7 @@ function firstIn(name: PredicateName, id: string, frames: number): Frame | undef
   );
 }
 
-function searched(name: PredicateName, events: number): Found | undefined {
+function searched(name: PredicateName, events: number): SearchHit | undefined {
   const work = search({ brokenRules: [], seed: 1, events, goal: goalOf(name, TIMEOUT) });
   for (;;) {
     const { done, value } = work.next();

@@ -3,7 +3,7 @@
  * are waits that never end. A goal is asked for every frame of a run, in order; what it remembers begins anew with every run.
  */
 import { type Frame, LIMITS, lastIndexOf, type NodeView, type PropertyName, type VirtualTime } from '#sim';
-import type { Goal } from './search.ts';
+import type { SearchGoal } from './search.ts';
 
 export const PREDICATES = [
   'two-leaders',
@@ -21,7 +21,7 @@ export type PredicateName = (typeof PREDICATES)[number];
 const PATIENCE = 10;
 
 /** `timeout`: the shortest election timeout of the clusters searched, in microseconds of virtual time. */
-export function goalOf(name: PredicateName, timeout: VirtualTime): Goal {
+export function goalOf(name: PredicateName, timeout: VirtualTime): SearchGoal {
   const patience = PATIENCE * timeout;
   switch (name) {
     case 'two-leaders':
@@ -57,7 +57,7 @@ function breaks({ violations }: Frame, properties: readonly PropertyName[]): boo
 }
 
 /** True once `holds` has held for so long, at every frame; it begins anew when `mark` changes. */
-function lasting(holds: (frame: Frame) => boolean, micros: VirtualTime, mark: (frame: Frame) => number = () => 0): Goal['holds'] {
+function lasting(holds: (frame: Frame) => boolean, micros: VirtualTime, mark: (frame: Frame) => number = () => 0): SearchGoal['holds'] {
   let since = 0;
   let seen: number = LIMITS.frames;
   let last = 0;

@@ -1,8 +1,8 @@
 /** How soon a search finds what each broken rule breaks, from fresh seeds, and how small the hit becomes: a table that is made by measuring, and read again to go on. */
 import { BREAKS, type BreakId } from '#raft';
-import { type Found, nameOf, search } from './search.ts';
+import { failureName, type SearchHit, search } from './search.ts';
 
-export interface Raced {
+export interface RaceResult {
   readonly rule: BreakId;
   /** Searches that hit, of so many. */
   readonly hits: number;
@@ -22,18 +22,18 @@ export function raceRule(
   rule: BreakId,
   seeds: readonly number[],
   events: number,
-): { readonly raced: Raced; readonly first: Found | undefined } {
-  const searches = seeds.map((seed) => searched({ brokenRules: [rule], seed, events, small: false }));
+): { readonly raced: RaceResult; readonly first: SearchHit | undefined } {
+  const searches = seeds.map((seed) => searchToEnd({ brokenRules: [rule], seed, events, small: false }));
   const hits = searches.filter((found) => found !== undefined);
   const place = searches.findIndex((found) => found !== undefined);
-  const first = place < 0 ? undefined : searched({ brokenRules: [rule], seed: seeds[place] as number, events });
+  const first = place < 0 ? undefined : searchToEnd({ brokenRules: [rule], seed: seeds[place] as number, events });
   const middle = median(searches.map((found) => found?.events ?? Number.POSITIVE_INFINITY));
   const raced = {
     rule,
     hits: hits.length,
     searches: seeds.length,
     events: middle === Number.POSITIVE_INFINITY ? undefined : middle,
-    broken: [...new Set(hits.map(whatOf))],
+    broken: [...new Set(hits.map(hitName))],
     strategies: [...new Set(hits.map(({ strategy }) => strategy))],
     acts: first && (first.minimised ?? first).scenario.acts.length,
     link: undefined,
@@ -42,7 +42,7 @@ export function raceRule(
 }
 
 /** A search to its end. */
-export function searched(options: Parameters<typeof search>[0]): Found | undefined {
+export function searchToEnd(options: Parameters<typeof search>[0]): SearchHit | undefined {
   const work = search(options);
   for (;;) {
     const { done, value } = work.next();
@@ -50,8 +50,8 @@ export function searched(options: Parameters<typeof search>[0]): Found | undefin
   }
 }
 
-export function whatOf({ failure }: Found): string {
-  return failure === undefined ? 'reached' : nameOf(failure);
+export function hitName({ failure }: SearchHit): string {
+  return failure === undefined ? 'reached' : failureName(failure);
 }
 
 /** Of an even number of values, the upper of the two in the middle. */
@@ -60,7 +60,7 @@ function median(values: readonly number[]): number | undefined {
 }
 
 /** One line of the table. */
-export function rowOf({ rule, hits, searches, events, broken, strategies, acts, link }: Raced): string {
+export function rowOf({ rule, hits, searches, events, broken, strategies, acts, link }: RaceResult): string {
   const cells = [
     `${rule} ${BREAKS[rule].rule}`,
     `${hits} of ${searches}`,
@@ -76,9 +76,9 @@ export function rowOf({ rule, hits, searches, events, broken, strategies, acts, 
 const HEAD = ['| rule | found | events | property | strategy | acts | link |', '| --- | --- | ---: | --- | --- | ---: | ---: |'];
 
 /** The whole table, in the order of the rules, and what it comes to. */
-export function raceText(rows: readonly Raced[], seed: number, events: number): string {
+export function raceText(rows: readonly RaceResult[], seed: number, events: number): string {
   const sorted = [...rows].sort((a, b) => (a.rule < b.rule ? -1 : 1));
-  const medianOf = (of: (row: Raced) => number | undefined) => median(sorted.map(of).filter((value) => value !== undefined)) ?? '-';
+  const medianOf = (of: (row: RaceResult) => number | undefined) => median(sorted.map(of).filter((value) => value !== undefined)) ?? '-';
   const always = sorted.filter((row) => row.hits === row.searches).length;
   const some = sorted.filter((row) => row.hits > 0).length;
   return [
@@ -100,7 +100,7 @@ export function raceText(rows: readonly Raced[], seed: number, events: number): 
 }
 
 /** The lines of such a table. Rules that are not there any more are left out. */
-export function racedIn(text: string): readonly Raced[] {
+export function parseRaceTable(text: string): readonly RaceResult[] {
   return text.split('\n').flatMap((line) => {
     const [, name = '', found = '', events = '', broken = '', strategies = '', acts = '', link = ''] = line
       .split('|')

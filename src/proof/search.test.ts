@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EVENTS_A_STEP, help, type Outcome, type SearchProgress, search } from './search.ts';
+import { help, MAX_EVENTS_PER_STEP, type ScheduleOutcome, type SearchProgress, search } from './search.ts';
 
 test('a search stops to be asked after a bounded number of events, whatever it is doing', () => {
   const steps: SearchProgress[] = [];
@@ -8,7 +8,7 @@ test('a search stops to be asked after a bounded number of events, whatever it i
     const { done, value } = work.next();
     if (done) {
       // A smaller run that is tried has no more events than the bound, and neither has what was found.
-      expect(value?.minimised?.frame).toBeLessThanOrEqual(EVENTS_A_STEP);
+      expect(value?.minimised?.frame).toBeLessThanOrEqual(MAX_EVENTS_PER_STEP);
       break;
     }
     steps.push(value);
@@ -16,7 +16,7 @@ test('a search stops to be asked after a bounded number of events, whatever it i
   const phases = new Set(steps.map(({ phase }) => phase));
   expect(phases).toEqual(new Set(['searching', 'minimising']));
   const more = steps.map(({ events }, i) => events - (steps[i - 1]?.events ?? 0));
-  expect(Math.max(...more)).toBeLessThanOrEqual(EVENTS_A_STEP);
+  expect(Math.max(...more)).toBeLessThanOrEqual(MAX_EVENTS_PER_STEP);
   expect(Math.max(...more)).toBeGreaterThan(200);
 });
 
@@ -24,7 +24,7 @@ test('the longest run that chaos draws is no longer than one step', () => {
   const work = search({ brokenRules: [], seed: 5_000, events: 30_000 });
   let events = 0;
   for (let next = work.next(); !next.done; next = work.next()) {
-    expect(next.value.events - events).toBeLessThanOrEqual(EVENTS_A_STEP);
+    expect(next.value.events - events).toBeLessThanOrEqual(MAX_EVENTS_PER_STEP);
     events = next.value.events;
   }
   expect(events).toBeGreaterThan(20_000);
@@ -33,7 +33,7 @@ test('the longest run that chaos draws is no longer than one step', () => {
 test('a search that is helped finds the same run after the same events, however late the help comes', () => {
   const options = { brokenRules: ['M33'], seed: 3, events: 200_000, small: false } as const;
   const all = (of: number, late: number) => {
-    const known = new Map<number, Outcome>();
+    const known = new Map<number, ScheduleOutcome>();
     const helpers = Array.from({ length: of - 1 }, (_, i) => help(options, i + 2, of));
     const work = search(options, { of, known });
     for (let turn = 0; ; turn++) {

@@ -8,7 +8,7 @@ import type { BreakId } from '#raft';
 import type { Scenario } from '#scenario';
 import type { Frame, PropertyName } from '#sim';
 import { type ChaosRun, chaosRun, type Failure, violationIn } from './chaos.ts';
-import { type Minimised, minimise, type Smaller } from './minimise.ts';
+import { type Minimised, type MinimiseProgress, minimise } from './minimise.ts';
 import type { Strategy } from './swarm.ts';
 
 export interface SearchOptions {
@@ -17,31 +17,32 @@ export interface SearchOptions {
   /** Events to try in all, at most. */
   readonly events: number;
   /** Looked for in place of a violation. What else goes wrong on the way is told, and the search goes on. */
-  readonly goal?: Goal;
+  readonly goal?: SearchGoal;
   /** False: the hit is given as it is. */
   readonly small?: boolean;
 }
 
 /** A situation that need not be wrong. */
-export interface Goal {
+export interface SearchGoal {
   readonly holds: (frame: Frame) => boolean;
 }
 
 /** Tried so far. */
-interface Tried {
+interface SearchTotals {
   readonly schedules: number;
   readonly events: number;
   /** What went wrong in runs that had not reached the goal, each once. */
-  readonly aside: readonly Aside[];
+  readonly aside: readonly OtherFailure[];
 }
 
 /** Searches have no liveness phase, so nothing is stuck in them. */
-export type Aside = PropertyName | 'not-linearizable';
+export type OtherFailure = PropertyName | 'not-linearizable';
 
 export type SearchProgress =
-  ({ readonly phase: 'searching'; readonly strategy: Strategy } & Tried) | ({ readonly phase: 'minimising' } & Tried & Smaller);
+  | ({ readonly phase: 'searching'; readonly strategy: Strategy } & SearchTotals)
+  | ({ readonly phase: 'minimising' } & SearchTotals & MinimiseProgress);
 
-export interface Found extends Tried {
+export interface SearchHit extends SearchTotals {
   readonly failure: Failure | undefined;
   readonly strategy: Strategy;
   /** Of the hit. */
@@ -71,20 +72,20 @@ const TURNS: readonly Strategy[] = [
 const MINIMISING = 600;
 
 /** Events from one stop of the generator to the next, at most: what giving up may have to wait for. */
-export const EVENTS_A_STEP = 2_000;
+export const MAX_EVENTS_PER_STEP = 2_000;
 
 /** What a schedule gave, without the run. */
-export interface Outcome {
+export interface ScheduleOutcome {
   readonly events: number;
   readonly isHit: boolean;
   /** What else went wrong in it. */
-  readonly wrong: Aside | undefined;
+  readonly wrong: OtherFailure | undefined;
 }
 
 /** How schedules are shared: this search makes every `of`-th, and finds in `known`, by their numbers, what others have made. */
-export interface Helped {
+export interface SharedSchedules {
   readonly of: number;
-  readonly known: Map<number, Outcome>;
+  readonly known: Map<number, ScheduleOutcome>;
 }
 
 /** Schedules that a search may be ahead of its helpers; then it does their work too. */
@@ -93,11 +94,11 @@ const AHEAD = 40;
 /** The same hit with any number of helpers: schedules count in the order of their numbers. */
 export function* search(
   options: SearchOptions,
-  helped: Helped = { of: 1, known: new Map() },
-): Generator<SearchProgress, Found | undefined> {
+  helped: SharedSchedules = { of: 1, known: new Map() },
+): Generator<SearchProgress, SearchHit | undefined> {
   const { goal } = options;
   const { known } = helped;
-  const aside: Aside[] = [];
+  const aside: OtherFailure[] = [];
   let events = 0;
   let own = 1;
   for (let schedules = 1; events < options.events; schedules++) {
@@ -109,10 +110,10 @@ export function* search(
       known.set(number, outcomeOf(runOf(options, number), goal));
       if (!known.has(schedules)) yield { ...before, phase: 'searching', strategy, aside: [...aside] };
     }
-    const outcome = known.get(schedules) as Outcome;
+    const outcome = known.get(schedules) as ScheduleOutcome;
     known.delete(schedules);
     events += outcome.events;
-    const tried: Tried = { schedules, events, aside };
+    const tried: SearchTotals = { schedules, events, aside };
     if (outcome.isHit) {
       const run = runOf(options, schedules);
       const minimised = options.small === false ? undefined : yield* makeSmall(run, goal, tried);
@@ -125,7 +126,7 @@ export function* search(
 }
 
 /** Every `of`-th schedule from the `index`-th on (from 1), up to its first hit: for a search that is helped. */
-export function* help(options: SearchOptions, index: number, of: number): Generator<Outcome & { readonly number: number }, void> {
+export function* help(options: SearchOptions, index: number, of: number): Generator<ScheduleOutcome & { readonly number: number }, void> {
   for (let number = index; ; number += of) {
     const outcome = outcomeOf(runOf(options, number), options.goal);
     yield { ...outcome, number };
@@ -138,22 +139,22 @@ function runOf({ brokenRules, goal, seed }: SearchOptions, number: number): Chao
   return chaosRun((seed + number) >>> 0, { strategy, brokenRules, liveness: false, ...(goal && { goal: goal.holds }) });
 }
 
-function outcomeOf({ events, failure, reached }: ChaosRun, goal: Goal | undefined): Outcome {
-  const wrong = failure && nameOf(failure);
+function outcomeOf({ events, failure, reached }: ChaosRun, goal: SearchGoal | undefined): ScheduleOutcome {
+  const wrong = failure && failureName(failure);
   return { events, isHit: goal === undefined ? failure !== undefined : reached, wrong: wrong === 'stuck' ? undefined : wrong };
 }
 
 /** The property that is broken, or what else is wrong. */
-export function nameOf(failure: Failure): Aside | 'stuck' {
+export function failureName(failure: Failure): OtherFailure | 'stuck' {
   return failure.type === 'violation' ? failure.violation.property : failure.type;
 }
 
-function* makeSmall(run: ChaosRun, goal: Goal | undefined, tried: Tried): Generator<SearchProgress, Minimised | undefined> {
+function* makeSmall(run: ChaosRun, goal: SearchGoal | undefined, tried: SearchTotals): Generator<SearchProgress, Minimised | undefined> {
   const { cluster, seed } = run.scenario;
   const work = minimise(
     { cluster, seed, timed: run.timed },
     sameFailure(run.failure, goal),
-    Math.min(run.events + 200, EVENTS_A_STEP),
+    Math.min(run.events + 200, MAX_EVENTS_PER_STEP),
     MINIMISING,
   );
   for (;;) {
@@ -164,7 +165,7 @@ function* makeSmall(run: ChaosRun, goal: Goal | undefined, tried: Tried): Genera
 }
 
 /** The goal, or else the same property, whichever frame and whoever. */
-function sameFailure(failure: Failure | undefined, goal: Goal | undefined): (frame: Frame) => boolean {
+function sameFailure(failure: Failure | undefined, goal: SearchGoal | undefined): (frame: Frame) => boolean {
   if (goal !== undefined) return goal.holds;
   if (failure?.type === 'violation') {
     const { property } = failure.violation;

@@ -1,5 +1,5 @@
 /**
- * What a run is like, drawn by chance: its cluster and its troubles (swarm testing: in each run half of the kinds of trouble are left out, so that the
+ * What a run is like, drawn by random: its cluster and its troubles (swarm testing: in each run half of the kinds of trouble are left out, so that the
  * others come together). Every number is whole and comes from the seed.
  */
 import type { BreakId, Random } from '#raft';
@@ -13,7 +13,7 @@ import { DEFAULT_SETUP } from '#sim';
 export const STRATEGIES = ['swarm', 'leader', 'delays', 'moments', 'museum'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
-const TROUBLES = [
+const FAULT_KINDS = [
   'crash',
   'pause',
   'partition',
@@ -28,39 +28,39 @@ const TROUBLES = [
   'disk',
   'transport',
 ] as const;
-export type Trouble = (typeof TROUBLES)[number];
+export type FaultKind = (typeof FAULT_KINDS)[number];
 
 /**
  * Troubles that came later, each in every fourth run, from a stream of their own: a run without them is what it was before there were any.
  */
-const ODDITIES = ['clocks', 'filters'] as const;
-export type Oddity = (typeof ODDITIES)[number];
+const EXTRA_FAULTS = ['clocks', 'filters'] as const;
+export type ExtraFault = (typeof EXTRA_FAULTS)[number];
 
 export interface Swarm {
   readonly cluster: ClusterSetup;
   readonly strategy: Strategy;
   /** Those that may happen in this run. */
-  readonly troubles: readonly Trouble[];
-  readonly oddities: readonly Oddity[];
+  readonly faultKinds: readonly FaultKind[];
+  readonly extraFaults: readonly ExtraFault[];
   /** Events between two troubles, and between two requests, on average. */
-  readonly calm: number;
-  readonly pace: number;
+  readonly eventsPerFault: number;
+  readonly eventsPerRequest: number;
   /** Machines whose disks may be damaged or lost in all: fewer than a quorum, so that recovery stays possible. */
   readonly disks: number;
 }
 
-export function drawSwarm(chance: Random, odd: Random, strategy: Strategy, brokenRules: readonly BreakId[]): Swarm {
-  const drawn = drawCluster(chance, brokenRules);
-  const some = TROUBLES.filter(() => chance.below(2) === 0);
+export function drawSwarm(random: Random, odd: Random, strategy: Strategy, brokenRules: readonly BreakId[]): Swarm {
+  const drawn = drawCluster(random, brokenRules);
+  const some = FAULT_KINDS.filter(() => random.below(2) === 0);
   const isTimed = strategy === 'moments' || strategy === 'museum';
-  const cluster = isTimed && chance.below(4) > 0 ? quiet(drawn) : drawn;
+  const cluster = isTimed && random.below(4) > 0 ? quiet(drawn) : drawn;
   return {
     cluster,
     strategy,
-    troubles: some.length > 0 ? some : ['crash'],
-    oddities: ODDITIES.filter(() => odd.below(4) === 0),
-    calm: pick(chance, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
-    pace: pick(chance, [6, 15, 40]),
+    faultKinds: some.length > 0 ? some : ['crash'],
+    extraFaults: EXTRA_FAULTS.filter(() => odd.below(4) === 0),
+    eventsPerFault: pick(random, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
+    eventsPerRequest: pick(random, [6, 15, 40]),
     disks: (cluster.voters - 1) >>> 1,
   };
 }
@@ -71,41 +71,41 @@ function quiet(cluster: ClusterSetup): ClusterSetup {
   return { ...cluster, voters, latency: Math.min(cluster.latency, 8_000), jitter: Math.min(cluster.jitter, 6_000), loss: 0, duplicate: 0 };
 }
 
-function drawCluster(chance: Random, brokenRules: readonly BreakId[]): ClusterSetup {
-  const flag = () => chance.below(2) === 0;
-  const seldom = (value: number) => (chance.below(3) === 0 ? value : 0);
+function drawCluster(random: Random, brokenRules: readonly BreakId[]): ClusterSetup {
+  const flag = () => random.below(2) === 0;
+  const seldom = (value: number) => (random.below(3) === 0 ? value : 0);
   const checkQuorum = flag();
   // A lease without the quorum check is refused by a sound core; where that rule is broken, it is what there is to see.
   const mayLease = checkQuorum || brokenRules.includes('M23');
   return {
     ...DEFAULT_SETUP,
-    voters: pick(chance, [1, 2, 3, 3, 3, 4, 5, 5]),
+    voters: pick(random, [1, 2, 3, 3, 3, 4, 5, 5]),
     learners: seldom(1),
     preVote: flag(),
     checkQuorum: brokenRules.includes('M23') ? false : checkQuorum,
-    leaseReads: brokenRules.includes('M23') || (mayLease && chance.below(8) === 0),
+    leaseReads: brokenRules.includes('M23') || (mayLease && random.below(8) === 0),
     asyncStorageWrites: flag(),
-    maxSizePerMsg: pick(chance, [0, 64, 1_024]),
-    maxInflightMsgs: pick(chance, [1, 2, 8, 256]),
-    disableProposalForwarding: chance.below(4) === 0,
+    maxSizePerMsg: pick(random, [0, 64, 1_024]),
+    maxInflightMsgs: pick(random, [1, 2, 8, 256]),
+    disableProposalForwarding: random.below(4) === 0,
     stepDownOnRemoval: flag(),
-    snapshotEvery: pick(chance, [0, 0, 1, 4, 12]),
-    catchUpEntries: pick(chance, [0, 1, 5]),
-    segmentBytes: pick(chance, [512, 4_096, 65_536]),
-    latency: pick(chance, [1_000, 8_000, 30_000]),
-    jitter: pick(chance, [0, 6_000, 60_000]),
+    snapshotEvery: pick(random, [0, 0, 1, 4, 12]),
+    catchUpEntries: pick(random, [0, 1, 5]),
+    segmentBytes: pick(random, [512, 4_096, 65_536]),
+    latency: pick(random, [1_000, 8_000, 30_000]),
+    jitter: pick(random, [0, 6_000, 60_000]),
     reorder: flag(),
-    loss: seldom(pick(chance, [20, 100, 300])),
-    duplicate: seldom(pick(chance, [20, 200])),
-    flushLatency: pick(chance, [0, 1_500, 20_000]),
-    flushJitter: pick(chance, [0, 5_000]),
-    applyLatency: pick(chance, [0, 500, 20_000]),
-    clientRetries: pick(chance, [0, 0, 3]),
-    callTimeout: pick(chance, [100_000, 1_000_000]),
+    loss: seldom(pick(random, [20, 100, 300])),
+    duplicate: seldom(pick(random, [20, 200])),
+    flushLatency: pick(random, [0, 1_500, 20_000]),
+    flushJitter: pick(random, [0, 5_000]),
+    applyLatency: pick(random, [0, 500, 20_000]),
+    clientRetries: pick(random, [0, 0, 3]),
+    callTimeout: pick(random, [100_000, 1_000_000]),
     brokenRules,
   };
 }
 
-export function pick<T>(chance: Random, choices: readonly T[]): T {
-  return choices[chance.below(choices.length)] as T;
+export function pick<T>(random: Random, choices: readonly T[]): T {
+  return choices[random.below(choices.length)] as T;
 }

@@ -15,7 +15,7 @@ import {
 } from './record.ts';
 import { RecordReader } from './record-reader.ts';
 import { listSegments, walPath } from './segments.ts';
-import { decodeBatch, type Part } from './shared-batch.ts';
+import { type BatchPart, decodeBatch } from './shared-batch.ts';
 import { SNAP_FOLDER, snapshotFiles } from './snapshot-file.ts';
 
 export type RecordContent =
@@ -25,7 +25,7 @@ export type RecordContent =
   | { readonly type: 'crc' }
   | { readonly type: 'snapshot'; readonly snapshot: SnapshotRecord }
   /** Of the log that many groups share: something of some of them. */
-  | { readonly type: 'batch'; readonly parts: readonly Part[] };
+  | { readonly type: 'batch'; readonly parts: readonly BatchPart[] };
 
 /** A part of a frame: [from, to) of `bytes`. */
 interface FieldPicture {

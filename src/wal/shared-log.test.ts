@@ -40,7 +40,7 @@ function work(log: SharedLog, seen: () => void): void {
     const what = random.below(12);
     if (what === 0 && entries.length > 2) log.saveSnapshot(region, taken(first + 1));
     else if (what === 2 && step > 100 && entries.length > 2 && born < 6)
-      log.saveBorder(region, taken(first + 1), ++born, Uint8Array.of(step));
+      log.saveSplit(region, taken(first + 1), ++born, Uint8Array.of(step));
     else if (what === 1) log.save(region, { ...state, commit: last + 5 }, [], taken(last + 5));
     else log.save(region, state, [entry(state.term, Math.max(first, last + 1 - random.below(3)), `${region} ${step}`)], undefined);
     seen();
@@ -111,12 +111,12 @@ test('a region that splits off begins behind entry 5 of term 5, and what its mem
   const border: Snapshot = { data: undefined, metadata: { confState, index: 1, term: 1 } };
   log.save(1, { term: 1, vote: 1, commit: 1 }, [entry(1, 1, 'a'), entry(1, 2, 'b')], undefined);
   log.save(3, { term: 7, vote: 2, commit: 0 }, [], undefined);
-  expect([log.saveBorder(1, border, 2, Uint8Array.of(1)), log.saveBorder(1, border, 3, Uint8Array.of(1))]).toEqual([true, true]);
+  expect([log.saveSplit(1, border, 2, Uint8Array.of(1)), log.saveSplit(1, border, 3, Uint8Array.of(1))]).toEqual([true, true]);
   expect(log.of(1).entries).toEqual([entry(1, 2, 'b')]);
   expect(log.of(2)).toMatchObject({ hardState: { term: 5, vote: 0, commit: 5 }, snapshot: { metadata: { index: 5, term: 5, confState } } });
   expect(log.of(3)).toMatchObject({ hardState: { term: 7, vote: 2, commit: 5 } });
   // It has its keys already: they are not given a second time.
-  expect(log.saveBorder(1, border, 3, Uint8Array.of(9))).toBe(false);
+  expect(log.saveSplit(1, border, 3, Uint8Array.of(9))).toBe(false);
   expect(log.of(3).snapshot?.data).toEqual(Uint8Array.of(1));
 });
 

@@ -13,7 +13,7 @@ import { BATCH_RECORD, CRC_RECORD, METADATA_RECORD } from './record.ts';
 import { RecordReader } from './record-reader.ts';
 import { SegmentWriter } from './segment-writer.ts';
 import { isNewestMissing, listSegments, noteNewest, segmentName, walPath } from './segments.ts';
-import { decodeBatch, encodeBatch, type Part, type Tenure } from './shared-batch.ts';
+import { type BatchPart, decodeBatch, encodeBatch, type ReplicaRecord } from './shared-batch.ts';
 import type { CreateOptions, WalRules } from './wal.ts';
 
 /** Files that may stand before a silent group is copied out of the oldest. */
@@ -33,7 +33,7 @@ export interface GroupLog {
   readonly snapshot: Snapshot | undefined;
   /** After the snapshot. */
   readonly entries: readonly Entry[];
-  readonly tenure?: Tenure | undefined;
+  readonly replicaRecord?: ReplicaRecord | undefined;
 }
 
 const EMPTY_LOG: GroupLog = { hardState: EMPTY_HARD_STATE, snapshot: undefined, entries: [] };
@@ -70,7 +70,7 @@ export class SharedLog {
     if (isNewestMissing(disk)) return { ok: false, failure: failure('newest-segment-missing', 'the newest segment is missing') };
     if (listSegments(disk).length === 0) return { ok: true, log: SharedLog.create(disk, options) };
     const found = read(disk);
-    if (!('kind' in found)) return { ok: true, log: SharedLog.goOn(disk, options, found) };
+    if (!('kind' in found)) return { ok: true, log: SharedLog.resume(disk, options, found) };
     const { kind, file, offset } = found;
     const mayCutOff = (options.rules ?? RULES).mayCutOff(kind === 'torn') && file !== undefined && offset !== undefined;
     if (!mayCutOff || (disk.read(walPath(file))?.size ?? 0) <= offset) return { ok: false, failure: found };
@@ -78,7 +78,7 @@ export class SharedLog {
     const rest = read(disk);
     return 'kind' in rest
       ? { ok: false, failure: rest }
-      : { ok: true, log: SharedLog.goOn(disk, options, { ...rest, cut: { file, offset } }) };
+      : { ok: true, log: SharedLog.resume(disk, options, { ...rest, cut: { file, offset } }) };
   }
 
   private static create(disk: Disk, options: SharedLogOptions): SharedLog {
@@ -91,7 +91,7 @@ export class SharedLog {
     return new SharedLog(disk, options, writer, 0, undefined);
   }
 
-  private static goOn(disk: Disk, options: SharedLogOptions, { reader, metadata, parts, cut }: Contents): SharedLog {
+  private static resume(disk: Disk, options: SharedLogOptions, { reader, metadata, parts, cut }: Contents): SharedLog {
     const newest = listSegments(disk).at(-1);
     const writer = new SegmentWriter(disk, walPath(newest?.name ?? ''), reader.position, reader.crc);
     const log = new SharedLog(disk, { ...options, metadata }, writer, newest?.sequence ?? 0, cut);
@@ -120,13 +120,13 @@ export class SharedLog {
   }
 
   /** Another member of the group is here from now on. */
-  enter(region: number, life: number): void {
-    this.append([{ region, hardState: undefined, entries: [], snapshot: undefined, tenure: { life, isGone: false } }]);
+  addReplica(region: number, life: number): void {
+    this.append([{ region, hardState: undefined, entries: [], snapshot: undefined, replicaRecord: { life, isGone: false } }]);
   }
 
   /** All that it had is gone, but for the number by which a late message to it is known. */
-  leave(region: number, life: number): void {
-    this.append([{ region, hardState: undefined, entries: [], snapshot: undefined, tenure: { life, isGone: true } }]);
+  removeReplica(region: number, life: number): void {
+    this.append([{ region, hardState: undefined, entries: [], snapshot: undefined, replicaRecord: { life, isGone: true } }]);
   }
 
   /** A snapshot of the group's own log: with all that still follows it, so that nothing older is needed. */
@@ -146,23 +146,23 @@ export class SharedLog {
    * A border moves: the group's own snapshot, and the first state of the region that has split off, in one record. After a crash no key is on both sides
    * or on neither. What the new one has voted before stays. `life`: of its member here. False: that one has got its state in another way already, or has left.
    */
-  saveBorder(region: number, snapshot: Snapshot, newRegion: number, data: Uint8Array, life?: number): boolean {
+  saveSplit(region: number, snapshot: Snapshot, newRegion: number, data: Uint8Array, life?: number): boolean {
     const { hardState, entries } = this.of(region);
     const { index, confState } = snapshot.metadata;
     const state = { ...hardState, commit: Math.max(hardState.commit, index) };
     const own = { region, hardState: state, entries: entries.filter((entry) => entry.index > index), snapshot };
     const before = this.of(newRegion);
-    const { life: last = 0, isGone = false } = before.tenure ?? {};
+    const { life: last = 0, isGone = false } = before.replicaRecord ?? {};
     const isNew = before.snapshot === undefined && !isGone && last <= (life ?? 0);
     const rules = { ...REGION_RULES, ...this.options.rules };
     const first = rules.firstEntry(FIRST_STATE);
     const { term, vote } = rules.stateBefore(before.hardState);
-    const born: Part = {
+    const born: BatchPart = {
       region: newRegion,
       hardState: { term: Math.max(term, first.term), vote: term < first.term ? 0 : vote, commit: first.index },
       entries: [],
       snapshot: { data, metadata: { confState, ...first } },
-      ...(life === undefined ? {} : { tenure: { life, isGone: false } }),
+      ...(life === undefined ? {} : { replicaRecord: { life, isGone: false } }),
     };
     const parts = isNew ? [own, born] : [own];
     if (rules.isOneRecord(true)) this.append(parts);
@@ -177,20 +177,20 @@ export class SharedLog {
     for (const { name, sequence } of listSegments(this.disk)) if (sequence < needed) this.disk.remove(walPath(name));
   }
 
-  private append(given: readonly Part[]): void {
+  private append(given: readonly BatchPart[]): void {
     // So that no older record is needed to know it.
     const parts = given.map((part) => {
-      const { tenure } = this.of(part.region);
-      return tenure === undefined || part.tenure !== undefined ? part : { ...part, tenure };
+      const { replicaRecord } = this.of(part.region);
+      return replicaRecord === undefined || part.replicaRecord !== undefined ? part : { ...part, replicaRecord };
     });
     this.writer.appendBatch(encodeBatch(parts));
     for (const part of parts) this.take(part, this.sequence);
   }
 
-  private take(part: Part, sequence: number): void {
-    const { region, hardState, snapshot, tenure } = part;
-    if (tenure?.isGone) {
-      this.groups.set(region, { ...EMPTY_LOG, tenure, tracker: new DurableTracker(this.disk, EMPTY_SUMMARY), since: sequence });
+  private take(part: BatchPart, sequence: number): void {
+    const { region, hardState, snapshot, replicaRecord } = part;
+    if (replicaRecord?.isGone) {
+      this.groups.set(region, { ...EMPTY_LOG, replicaRecord, tracker: new DurableTracker(this.disk, EMPTY_SUMMARY), since: sequence });
       return;
     }
     const before = this.groups.get(region);
@@ -202,7 +202,7 @@ export class SharedLog {
       hardState: hardState ?? before?.hardState ?? EMPTY_HARD_STATE,
       snapshot: snapshot ?? before?.snapshot,
       entries,
-      tenure: tenure ?? before?.tenure,
+      replicaRecord: replicaRecord ?? before?.replicaRecord,
       since: before === undefined || (isWhole && hardState !== undefined) ? sequence : before.since,
     };
     this.groups.set(region, group);
@@ -219,7 +219,15 @@ export class SharedLog {
     this.writer = SegmentWriter.begin(this.disk, `wal.tmp/${name}`, this.options.segmentBytes, crc, this.metadata);
     const silent = [...this.groups].filter(([, { since }]) => since <= this.sequence - FILES_KEPT);
     if (silent.length > 0)
-      this.append(silent.map(([region, { hardState, entries, snapshot, tenure }]) => ({ region, hardState, entries, snapshot, tenure })));
+      this.append(
+        silent.map(([region, { hardState, entries, snapshot, replicaRecord }]) => ({
+          region,
+          hardState,
+          entries,
+          snapshot,
+          replicaRecord,
+        })),
+      );
     this.disk.rename(this.writer.path, walPath(name));
     this.writer.path = walPath(name);
     noteNewest(this.disk, this.sequence);
@@ -228,7 +236,7 @@ export class SharedLog {
 }
 
 /** A snapshot takes the place of everything before it: what follows it comes in the same record. */
-function entriesAfter(before: readonly Entry[], { snapshot, entries }: Part): readonly Entry[] {
+function entriesAfter(before: readonly Entry[], { snapshot, entries }: BatchPart): readonly Entry[] {
   const first = entries[0];
   if (snapshot !== undefined) return entries;
   if (first === undefined) return before;
@@ -245,14 +253,14 @@ function summaryOf({ hardState, snapshot, entries }: GroupLog): DurableSummary {
 interface Contents {
   readonly reader: RecordReader;
   readonly metadata: Uint8Array | undefined;
-  readonly parts: readonly { readonly sequence: number; readonly part: Part }[];
+  readonly parts: readonly { readonly sequence: number; readonly part: BatchPart }[];
   readonly cut: SharedLog['cut'];
 }
 
 function read(disk: Disk): Contents | WalFailure {
   const segments = listSegments(disk);
   const reader = new RecordReader(disk, segments, 'strict', BATCH_RECORD);
-  const parts: { sequence: number; part: Part }[] = [];
+  const parts: { sequence: number; part: BatchPart }[] = [];
   let metadata: Uint8Array | undefined;
   for (let step = reader.next(); step !== 'end'; step = reader.next()) {
     if (step === 'failed') return reader.failure as WalFailure;

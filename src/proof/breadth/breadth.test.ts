@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import type { BreakId, Message } from '#raft';
 import { runScenario } from '#scenario';
 import type { Bounds, Breadth, BreadthReport } from './breadth.ts';
-import { Life, START } from './life.ts';
-import type { MachineState, Machines, Question } from './machines.ts';
-import { addTo } from './prints.ts';
-import { standingCluster } from './replay.ts';
+import { addTo } from './fingerprints.ts';
+import type { Choice, MachineState, Machines } from './machines.ts';
+import { untimedCluster } from './replay.ts';
+import { ReplayedNode, START } from './replayed-node.ts';
 import { replayed, visible } from './replaying.testkit.ts';
 import { BreadthSearch } from './search.ts';
-import { type BreadthState, losses } from './state.ts';
+import { type BreadthState, lossCombinations } from './state.ts';
 import { machineText, messageText } from './text.ts';
 
 /** Two campaigns, one request: enough for two leaders, and for a vote in each of two terms. */
@@ -18,7 +18,7 @@ const SMALL = { depth: 4, campaigns: 2, requests: 1, crashes: 1 };
 
 function explored(brokenRules: readonly BreakId[], bounds: Bounds = BOUNDS, more: Partial<Breadth> = {}): BreadthReport {
   const search = new BreadthSearch({ voters: 3, brokenRules, bounds, states: 1_000_000, ...more });
-  search.goOnUntil();
+  search.advanceUntil();
   return search.report;
 }
 
@@ -33,7 +33,7 @@ function gone(bounds: Bounds, symmetric: boolean): { readonly machines: Machines
     states: 1_000_000,
     watch: (state) => states.push(state),
   });
-  search.goOnUntil();
+  search.advanceUntil();
   return { machines: search.steps.machines, states };
 }
 
@@ -53,12 +53,12 @@ test('with all rules intact every behaviour within the bounds is looked at, and 
 
 test('what is looked at is what runs of the whole cluster go through, state for state', () => {
   const { machines, states } = gone(SMALL, false);
-  const textOf = (flight: number) => messageText(messageOf(machines.questions[flight]), AS_THEY_ARE);
+  const textOf = (flight: number) => messageText(messageOf(machines.choices[flight]), AS_THEY_ARE);
   const shown = states.map(({ machines: all, flights, budget }) =>
     visible(
       all.map(({ view }) => view),
       flights.map(textOf),
-      [budget.campaigns, budget.asked, budget.crashes],
+      [budget.campaigns, budget.totalRequests, budget.crashes],
     ),
   );
   expect(new Set(shown)).toEqual(replayed([], SMALL).states);
@@ -69,9 +69,9 @@ test('states that differ in the numbers of the members alone are one state: toge
   const { machines, states } = gone(SMALL, true);
   let stoodFor = 0;
   for (const { machines: each, flights, budget, ledger } of states) {
-    const sum = new Int32Array(budget.prints.length);
-    for (const { prints } of [...each, ...flights.map((flight) => machines.questions[flight] ?? expect.unreachable()), budget, ledger])
-      addTo(sum, prints);
+    const sum = new Int32Array(budget.fingerprints.length);
+    for (const { fingerprints } of [...each, ...flights.map((flight) => machines.choices[flight] ?? expect.unreachable()), budget, ledger])
+      addTo(sum, fingerprints);
     stoodFor += new Set(Array.from({ length: sum.length / 2 }, (_, i) => `${sum[2 * i]} ${sum[2 * i + 1]}`)).size;
   }
   expect(stoodFor).toBe(all.states.length);
@@ -84,17 +84,17 @@ test.each([SMALL, { depth: 9, campaigns: 2, requests: 0, crashes: 0 }])(
     const { machines } = gone(bounds, true);
     let compared = 0;
     for (const before of machines.states) {
-      for (const [number, { to }] of before.answers) {
-        const question = machines.questions[number] ?? expect.unreachable();
-        if (to.cause?.before === before && to.cause.question === question) continue;
-        for (const [asked, answer] of to.answers) {
-          const life = lifeOf(before);
-          for (const input of question.inputs) life.ask(input);
-          life.listen();
-          for (const input of machines.questions[asked]?.inputs ?? []) life.ask(input);
-          const { process, left } = life.end();
-          expect(life.sent.map((message) => machines.arrival(message).number)).toEqual(answer.sent);
-          expect([life.claims, life.beliefs]).toEqual([answer.claims, answer.beliefs]);
+      for (const [number, { to }] of before.transitions) {
+        const question = machines.choices[number] ?? expect.unreachable();
+        if (to.cause?.before === before && to.cause.choice === question) continue;
+        for (const [asked, answer] of to.transitions) {
+          const replayed = replayOf(before);
+          for (const input of question.inputs) replayed.run(input);
+          replayed.startRecording();
+          for (const input of machines.choices[asked]?.inputs ?? []) replayed.run(input);
+          const { process, afterCrash: left } = replayed.end();
+          expect(replayed.sent.map((message) => machines.arrival(message).number)).toEqual(answer.sent);
+          expect([replayed.claims, replayed.beliefs]).toEqual([answer.claims, answer.beliefs]);
           expect(machineText(process, left, AS_THEY_ARE)).toBe(textAgain(answer.to));
           compared += 1;
         }
@@ -113,8 +113,8 @@ test.each(['M02', 'M03', 'M13', 'M14', 'M17', 'M30'] as const)('%s is found wher
 test('of the messages on their way no more are kept than may be, in every way', () => {
   const { states } = gone({ ...SMALL, flights: 2 }, true);
   expect(Math.max(...states.map(({ flights }) => flights.length))).toBe(2);
-  expect([...losses([1, 1, 2], 1)]).toEqual([[1], [2]]);
-  expect([...losses([1, 2, 3], 2)]).toEqual([
+  expect([...lossCombinations([1, 1, 2], 1)]).toEqual([[1], [2]]);
+  expect([...lossCombinations([1, 2, 3], 2)]).toEqual([
     [1, 2],
     [1, 3],
     [2, 3],
@@ -125,23 +125,23 @@ test('at the limit of states it stops, and says that it has not seen all', () =>
   expect(explored([], BOUNDS, { states: 50 })).toMatchObject({ states: 50, exhausted: false, found: undefined });
 });
 
-function lifeOf(state: MachineState): Life {
+function replayOf(state: MachineState): ReplayedNode {
   if (state.cause === undefined) {
-    const life = new Life(standingCluster(3, []), state.view.id);
-    life.ask(START);
-    return life;
+    const replayed = new ReplayedNode(untimedCluster(3, []), state.view.id);
+    replayed.run(START);
+    return replayed;
   }
-  const life = lifeOf(state.cause.before);
-  for (const input of state.cause.question.inputs) life.ask(input);
-  return life;
+  const replayed = replayOf(state.cause.before);
+  for (const input of state.cause.choice.inputs) replayed.run(input);
+  return replayed;
 }
 
 function textAgain(state: MachineState): string {
-  const { process, left } = lifeOf(state).end();
+  const { process, afterCrash: left } = replayOf(state).end();
   return machineText(process, left, AS_THEY_ARE);
 }
 
-function messageOf(question: Question | undefined): Message {
+function messageOf(question: Choice | undefined): Message {
   const input = question?.inputs[0];
   return input?.type === 'message' ? input.message : expect.unreachable();
 }

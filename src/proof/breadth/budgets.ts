@@ -1,7 +1,7 @@
 /** What has been chosen so far in a behaviour, as far as it limits what may still be chosen. Equal budgets are one object. */
 import type { NodeId } from '#raft';
-import type { Question } from './machines.ts';
-import { type Prints, printsOf, type Renaming } from './prints.ts';
+import { type Fingerprints, fingerprintsOf, type Renaming } from './fingerprints.ts';
+import type { Choice } from './machines.ts';
 
 export interface Budget {
   readonly number: number;
@@ -9,24 +9,24 @@ export interface Budget {
   readonly crashes: number;
   /** Requests that each member has got; member i's at place i. */
   readonly requests: readonly number[];
-  readonly asked: number;
-  readonly prints: Prints;
+  readonly totalRequests: number;
+  readonly fingerprints: Fingerprints;
   readonly after: Map<string, Budget>;
 }
 
 export class Budgets {
   /** By number. */
   readonly all: Budget[] = [];
-  readonly untouched: Budget;
+  readonly initial: Budget;
   readonly #renamings: readonly Renaming[];
   readonly #byText = new Map<string, Budget>();
 
   constructor(renamings: readonly Renaming[], members: number) {
     this.#renamings = renamings;
-    this.untouched = this.#budgetOf(0, 0, new Array<number>(members + 1).fill(0));
+    this.initial = this.#budgetOf(0, 0, new Array<number>(members + 1).fill(0));
   }
 
-  after(budget: Budget, { type, node }: Question): Budget {
+  after(budget: Budget, { type, node }: Choice): Budget {
     if (type === 'arrive') return budget;
     const key = `${type} ${node}`;
     let next = budget.after.get(key);
@@ -37,7 +37,7 @@ export class Budgets {
     return next;
   }
 
-  #spent({ campaigns, crashes, requests }: Budget, type: Question['type'], node: NodeId): Budget {
+  #spent({ campaigns, crashes, requests }: Budget, type: Choice['type'], node: NodeId): Budget {
     if (type === 'campaign') return this.#budgetOf(campaigns + 1, crashes, requests);
     if (type === 'crash') return this.#budgetOf(campaigns, crashes + 1, requests);
     return this.#budgetOf(campaigns, crashes, requests.with(node, (requests[node] as number) + 1));
@@ -51,9 +51,9 @@ export class Budgets {
     const text = textOf(this.#renamings[0] as Renaming);
     const known = this.#byText.get(text);
     if (known !== undefined) return known;
-    const asked = requests.reduce((sum, count) => sum + count, 0);
-    const prints = printsOf(this.#renamings, textOf);
-    const budget = { number: this.all.length, campaigns, crashes, requests, asked, prints, after: new Map() };
+    const totalRequests = requests.reduce((sum, count) => sum + count, 0);
+    const fingerprints = fingerprintsOf(this.#renamings, textOf);
+    const budget = { number: this.all.length, campaigns, crashes, requests, totalRequests, fingerprints, after: new Map() };
     this.all.push(budget);
     this.#byText.set(text, budget);
     return budget;

@@ -59,7 +59,7 @@ export function claimsOf(before: NodeView, after: NodeView, { messages, node }: 
       to: commit,
       log,
       in: term,
-      durable: holds(after, commit, log[commit - 1]?.term ?? 0),
+      durable: hasOnDisk(after, commit, log[commit - 1]?.term ?? 0),
       voters,
       node: id,
     });
@@ -93,7 +93,7 @@ export function beliefsOf(before: NodeView, after: NodeView): readonly Belief[] 
 }
 
 /** A follower that has gone on to a newer term may since have lost what it had acknowledged in this one. */
-export function isTrue(peer: NodeView, { match, term, in: led }: Belief): boolean {
+export function isBeliefTrue(peer: NodeView, { match, term, in: led }: Belief): boolean {
   if (peer.term > led) return true;
   return peer.durable.last.index >= match && (lastIndexOf(peer.log) < match || entryAt(peer.log, match)?.term === term);
 }
@@ -101,11 +101,11 @@ export function isTrue(peer: NodeView, { match, term, in: led }: Belief): boolea
 /** Whether a majority has on disk what is committed, one of them the machine that claims it, as it was at that moment. */
 export function isDurable({ to, log, durable, voters, node }: Claim & { type: 'commits' }, viewOf: (id: NodeId) => NodeView): boolean {
   const term = log[to - 1]?.term ?? 0;
-  const holders = voters.filter((id) => (id === node ? durable : holds(viewOf(id), to, term)));
+  const holders = voters.filter((id) => (id === node ? durable : hasOnDisk(viewOf(id), to, term)));
   return 2 * holders.length > voters.length;
 }
 
 /** Durably. */
-function holds(view: NodeView, index: Index, term: Term): boolean {
+function hasOnDisk(view: NodeView, index: Index, term: Term): boolean {
   return view.durable.last.index >= index && entryAt(view.log, index)?.term === term;
 }

@@ -4,13 +4,13 @@ import type { Ledger } from './ledger.ts';
 import type { MachineState } from './machines.ts';
 import type { BreadthState } from './state.ts';
 import type { Steps } from './steps.ts';
-import { Numbers } from './trail.ts';
+import { IntList } from './trail.ts';
 
 export class Level {
   /** States put there, and those taken again. */
   size = 0;
   taken = 0;
-  readonly #numbers = new Numbers();
+  readonly #numbers = new IntList();
   #at = 0;
   readonly #steps: Steps;
 

@@ -4,15 +4,15 @@ import type { Scenario } from '#scenario';
 import type { Command, PropertyName } from '#sim';
 import { type ClusterSetup, DEFAULT_SETUP, type Frame } from '#sim';
 import { DrivenRun } from '../driven-run.ts';
-import type { Question } from './machines.ts';
-import { type Renaming, renamingsOf } from './prints.ts';
+import { type Renaming, renamingsOf } from './fingerprints.ts';
+import type { Choice } from './machines.ts';
 import { messageText } from './text.ts';
 
 /** What a choice is in a run; `undefined`: the message that is to arrive is not on its way. */
-export type Choice = Pick<Question, 'type' | 'node' | 'inputs'>;
+export type ReplayChoice = Pick<Choice, 'type' | 'node' | 'inputs'>;
 
 /** Messages wait for a person, and a disk is done at the moment at which it begins. */
-export function standingCluster(voters: number, brokenRules: ClusterSetup['brokenRules']): ClusterSetup {
+export function untimedCluster(voters: number, brokenRules: ClusterSetup['brokenRules']): ClusterSetup {
   return { ...DEFAULT_SETUP, voters, brokenRules, flushLatency: 0, flushJitter: 0, applyLatency: 0, jitter: 0 };
 }
 
@@ -25,10 +25,10 @@ export interface BreadthFound {
 }
 
 /** What is broken in the run of these choices first, if anything is. */
-export function foundBy(cluster: ClusterSetup, choices: readonly Choice[]): BreadthFound | undefined {
-  const run = standing(cluster);
+export function replayChoices(cluster: ClusterSetup, choices: readonly ReplayChoice[]): BreadthFound | undefined {
+  const run = startUntimedRun(cluster);
   for (const [done, choice] of choices.entries()) {
-    choose(run, choice);
+    applyChoice(run, choice);
     const violation = run.head.violations[0];
     if (violation === undefined) continue;
     return { property: violation.property, depth: done + 1, scenario: run.scenario('breadth first'), frame: run.head.number };
@@ -37,7 +37,7 @@ export function foundBy(cluster: ClusterSetup, choices: readonly Choice[]): Brea
 }
 
 /** All machines have started, and what is sent waits. */
-export function standing(cluster: ClusterSetup): DrivenRun {
+export function startUntimedRun(cluster: ClusterSetup): DrivenRun {
   const run = new DrivenRun(cluster, 1);
   run.act({ type: 'hold-all', on: true });
   settle(run);
@@ -45,7 +45,7 @@ export function standing(cluster: ClusterSetup): DrivenRun {
 }
 
 /** Until there is nothing left to do but to choose. */
-export function choose(run: DrivenRun, choice: Choice): void {
+export function applyChoice(run: DrivenRun, choice: ReplayChoice): void {
   for (const command of commandsOf(run.head, choice)) {
     run.act(command);
     settle(run);
@@ -58,7 +58,7 @@ function settle(run: DrivenRun): void {
   while (run.head.violations.length === 0 && run.due() === run.head.time && run.step());
 }
 
-function commandsOf(frame: Frame, { node, type, inputs: [input] }: Choice): readonly Command[] {
+function commandsOf(frame: Frame, { node, type, inputs: [input] }: ReplayChoice): readonly Command[] {
   if (input?.type === 'message') {
     const [as] = renamingsOf(frame.nodes.length, false) as readonly [Renaming];
     const text = messageText(input.message, as);

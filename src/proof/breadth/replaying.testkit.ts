@@ -2,8 +2,8 @@
 import type { BreakId } from '#raft';
 import { entriesOf, type NodeView, type PropertyName } from '#sim';
 import type { Bounds } from './breadth.ts';
-import { CRASH, START } from './life.ts';
-import { type Choice, choose, standing, standingCluster } from './replay.ts';
+import { applyChoice, type ReplayChoice, startUntimedRun, untimedCluster } from './replay.ts';
+import { CRASH, START } from './replayed-node.ts';
 import { messageText } from './text.ts';
 
 export interface Plain {
@@ -16,17 +16,17 @@ const AS_THEY_ARE = [0, 1, 2, 3];
 
 /** Three members, any number of messages on their way. */
 export function replayed(brokenRules: readonly BreakId[], bounds: Bounds & { readonly depth: number }): Plain {
-  const cluster = standingCluster(3, brokenRules);
+  const cluster = untimedCluster(3, brokenRules);
   const states = new Set<string>();
-  const queue: (readonly Choice[])[] = [[]];
+  const queue: (readonly ReplayChoice[])[] = [[]];
   for (const path of queue) {
-    const run = standing(cluster);
-    for (const choice of path) choose(run, choice);
+    const run = startUntimedRun(cluster);
+    for (const choice of path) applyChoice(run, choice);
     const { nodes, flights, violations } = run.head;
     const [violation] = violations;
     if (violation !== undefined) return { states, found: { property: violation.property, depth: path.length } };
     const messages = flights.map(({ message }) => message);
-    const made = (type: Choice['type']) => path.filter((choice) => choice.type === type).length;
+    const made = (type: ReplayChoice['type']) => path.filter((choice) => choice.type === type).length;
     const text = visible(
       nodes,
       messages.map((message) => messageText(message, AS_THEY_ARE)),

@@ -1,10 +1,10 @@
 /** The work of a breadth-first search, a few states at a time. */
 import { assert } from '#raft';
 import type { Breadth, BreadthProgress, BreadthReport } from './breadth.ts';
+import { FingerprintSet } from './fingerprints.ts';
 import { Level } from './level.ts';
-import type { Question } from './machines.ts';
-import { PrintSet } from './prints.ts';
-import { type BreadthFound, foundBy } from './replay.ts';
+import type { Choice } from './machines.ts';
+import { type BreadthFound, replayChoices } from './replay.ts';
 import type { BreadthState } from './state.ts';
 import { Steps } from './steps.ts';
 import { Trail } from './trail.ts';
@@ -16,7 +16,7 @@ export class BreadthSearch {
   found: BreadthFound | undefined;
   isExhausted = false;
   readonly steps: Steps;
-  readonly seen = new PrintSet();
+  readonly seen = new FingerprintSet();
   readonly trail = new Trail();
   /** States whose choices are tried; there is one left, or all is over. */
   level: Level;
@@ -24,7 +24,7 @@ export class BreadthSearch {
   depth = 0;
   /** What they lead to. */
   #next: Level;
-  #longest = 0;
+  #maxDepth = 0;
   readonly #options: Breadth;
 
   constructor(options: Breadth) {
@@ -32,14 +32,14 @@ export class BreadthSearch {
     this.steps = new Steps(options);
     this.level = new Level(this.steps);
     this.#next = new Level(this.steps);
-    const { first, prints } = this.steps;
-    this.seen.add(prints);
+    const { first, fingerprints } = this.steps;
+    this.seen.add(fingerprints);
     options.watch?.(first);
     this.level.put(first);
   }
 
   get progress(): BreadthProgress {
-    return { states: this.seen.size, choices: this.steps.choices, depth: this.#longest };
+    return { states: this.seen.size, choices: this.steps.choices, depth: this.#maxDepth };
   }
 
   get report(): BreadthReport {
@@ -51,17 +51,17 @@ export class BreadthSearch {
   }
 
   /** Looks at so many states more, if there are as many. */
-  goOn(most: number): void {
+  advance(most: number): void {
     for (let done = 0; done < most && !this.isOver; done++) {
-      this.#lookAt(this.level.take());
+      this.#expand(this.level.take());
       if (!this.isOver && this.level.taken === this.level.size) this.#goDeeper();
     }
   }
 
   /** Until so many states of one depth are to be looked at, of which none has been; else to its end. Tells every few milliseconds how far it is. */
-  goOnUntil(states = Number.POSITIVE_INFINITY, tell: (progress: BreadthProgress) => void = () => {}): void {
+  advanceUntil(states = Number.POSITIVE_INFINITY, tell: (progress: BreadthProgress) => void = () => {}): void {
     for (let done = 1; !this.isOver && (this.level.taken > 0 || this.level.size < states); done++) {
-      this.goOn(1);
+      this.advance(1);
       if (done % STRIDE === 0) tell(this.progress);
     }
   }
@@ -73,27 +73,27 @@ export class BreadthSearch {
     this.isExhausted = this.level.size === 0;
   }
 
-  #lookAt(state: BreadthState): void {
+  #expand(state: BreadthState): void {
     const { bounds, watch } = this.#options;
     for (const { choice, to } of this.steps.from(state, this.depth)) {
-      this.#longest = this.depth + 1;
+      this.#maxDepth = this.depth + 1;
       if (to === undefined) {
-        this.found = confirmed(this.steps, this.trail, state, choice);
+        this.found = confirmViolation(this.steps, this.trail, state, choice);
         return;
       }
-      if (!this.seen.add(this.steps.prints)) continue;
+      if (!this.seen.add(this.steps.fingerprints)) continue;
       const found = { ...to, number: this.trail.add(state.number, choice.number) };
       watch?.(found);
-      if (this.#longest < (bounds.depth ?? Number.POSITIVE_INFINITY)) this.#next.put(found);
+      if (this.#maxDepth < (bounds.depth ?? Number.POSITIVE_INFINITY)) this.#next.put(found);
       if (this.isOver) return;
     }
   }
 }
 
 /** What machines apart and a ledger say must be so in a run of the whole cluster. */
-export function confirmed({ cluster, machines }: Steps, trail: Trail, { number }: BreadthState, choice: Question): BreadthFound {
-  const before = trail.to(number).map((each) => machines.questions[each] as Question);
-  const found = foundBy(cluster, [...before, choice]);
+export function confirmViolation({ cluster, machines }: Steps, trail: Trail, { number }: BreadthState, choice: Choice): BreadthFound {
+  const before = trail.to(number).map((each) => machines.choices[each] as Choice);
+  const found = replayChoices(cluster, [...before, choice]);
   assert(found !== undefined, 'what is broken by machines apart is broken in a run');
   return found;
 }

@@ -5,22 +5,26 @@
 import type { Breadth, BreadthProgress } from './breadth.ts';
 import { Level } from './level.ts';
 import type { BreadthFound } from './replay.ts';
-import { BreadthSearch, confirmed } from './search.ts';
-import { Numbers } from './trail.ts';
+import { BreadthSearch, confirmViolation } from './search.ts';
+import { IntList } from './trail.ts';
 
 /** States of one depth from which on they are shared. */
-export const ENOUGH = 20_000;
+export const MIN_STATES_TO_SHARE = 20_000;
 /** Into so many blocks, dealt out in turn: neighbours lead to the same states, which nobody needs to find twice. */
 const BLOCKS = 200;
 
 /** As far as all go alike. */
-export function sharedSearch(options: Breadth, enough = ENOUGH, tell?: (progress: BreadthProgress) => void): BreadthSearch {
+export function searchUntilShared(
+  options: Breadth,
+  enough = MIN_STATES_TO_SHARE,
+  tell?: (progress: BreadthProgress) => void,
+): BreadthSearch {
   const search = new BreadthSearch(options);
-  search.goOnUntil(enough, tell);
+  search.advanceUntil(enough, tell);
   return search;
 }
 
-export interface Told {
+export interface ShareReport {
   /**
    * Of each state looked at: its place among all of its depth, how many choices it has and how many states they lead to that are new here; and of each of these the two halves
    * of its fingerprint, and how many choices had been tried.
@@ -32,51 +36,51 @@ export interface Told {
 
 export class BreadthShare {
   readonly #search: BreadthSearch;
-  readonly #most: number;
+  readonly #maxDepth: number;
   #depth: number;
   #level: Level;
   /** By the states of `#level`, and of the next: their places among all of their depth; -1: another's. */
-  #places: Numbers;
+  #positions: IntList;
   #next: Level;
-  #nextPlaces = new Numbers();
+  #nextPositions = new IntList();
   #found: BreadthFound | undefined;
 
-  constructor(options: Breadth, index: number, of: number, search = sharedSearch(options)) {
+  constructor(options: Breadth, index: number, of: number, search = searchUntilShared(options)) {
     this.#search = search;
-    this.#most = options.bounds.depth ?? Number.POSITIVE_INFINITY;
+    this.#maxDepth = options.bounds.depth ?? Number.POSITIVE_INFINITY;
     this.#depth = this.#search.depth;
     this.#level = this.#search.level;
     this.#next = new Level(this.#search.steps);
-    this.#places = new Numbers();
+    this.#positions = new IntList();
     const { size } = this.#level;
-    for (let place = 0; place < size; place++) this.#places.push(Math.floor((BLOCKS * place) / size) % of === index ? place : -1);
+    for (let place = 0; place < size; place++) this.#positions.push(Math.floor((BLOCKS * place) / size) % of === index ? place : -1);
   }
 
   /** Looks at its states of that depth whose place is below `to`. */
-  look(depth: number, to: number): Told {
+  expand(depth: number, to: number): ShareReport {
     if (depth > this.#depth) this.#goDeeper();
-    const told = new Numbers();
+    const told = new IntList();
     while (this.#found === undefined && this.#level.taken < this.#level.size) {
-      const place = this.#places.at(this.#level.taken);
+      const place = this.#positions.at(this.#level.taken);
       if (place >= to) break;
       if (place < 0) this.#level.take();
-      else this.#lookAtNext(place, told);
+      else this.#expandNext(place, told);
     }
     return { numbers: told.packed(), found: this.#found };
   }
 
   /** The places of what it told of, in that order; -1: another has found it before. */
-  place(places: Int32Array): void {
-    for (const place of places) this.#nextPlaces.push(place);
+  assignPositions(places: Int32Array): void {
+    for (const place of places) this.#nextPositions.push(place);
   }
 
   #goDeeper(): void {
     this.#depth += 1;
     [this.#level, this.#next] = [this.#next, new Level(this.#search.steps)];
-    [this.#places, this.#nextPlaces] = [this.#nextPlaces, new Numbers()];
+    [this.#positions, this.#nextPositions] = [this.#nextPositions, new IntList()];
   }
 
-  #lookAtNext(place: number, told: Numbers): void {
+  #expandNext(place: number, told: IntList): void {
     const { steps, seen, trail } = this.#search;
     const state = this.#level.take();
     const choices = steps.choices;
@@ -85,13 +89,13 @@ export class BreadthShare {
     let count = 0;
     for (const { choice, to } of steps.from(state, this.#depth)) {
       if (to === undefined) {
-        this.#found = confirmed(steps, trail, state, choice);
+        this.#found = confirmViolation(steps, trail, state, choice);
         break;
       }
-      if (!seen.add(steps.prints)) continue;
+      if (!seen.add(steps.fingerprints)) continue;
       count += 1;
       for (const number of [seen.low, seen.high, steps.choices - choices]) told.push(number);
-      if (this.#depth + 1 < this.#most) this.#next.put({ ...to, number: trail.add(state.number, choice.number) });
+      if (this.#depth + 1 < this.#maxDepth) this.#next.put({ ...to, number: trail.add(state.number, choice.number) });
     }
     told.set(head + 1, steps.choices - choices);
     told.set(head + 2, count);

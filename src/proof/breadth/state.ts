@@ -15,7 +15,7 @@ export interface BreadthState {
 }
 
 /** The numbers without one `taken` (if it is there), then `added`; equal ones stand together. */
-export function exchanged(numbers: readonly number[], taken: number, added: readonly number[]): readonly number[] {
+export function replaceFlights(numbers: readonly number[], taken: number, added: readonly number[]): readonly number[] {
   const at = numbers.indexOf(taken);
   if (added.length === 0) return at < 0 ? numbers : numbers.toSpliced(at, 1);
   const next = at < 0 ? [...numbers] : numbers.toSpliced(at, 1);
@@ -28,10 +28,10 @@ export function exchanged(numbers: readonly number[], taken: number, added: read
 }
 
 /** Every way to lose `many` of them. Equal ones are not told apart. */
-export function* losses(numbers: readonly number[], many: number, from = 0): Generator<readonly number[]> {
+export function* lossCombinations(numbers: readonly number[], many: number, from = 0): Generator<readonly number[]> {
   if (many === 0) return yield [];
   for (let at = from; at <= numbers.length - many; at++) {
     if (at > from && numbers[at] === numbers[at - 1]) continue;
-    for (const rest of losses(numbers, many - 1, at + 1)) yield [numbers[at] as number, ...rest];
+    for (const rest of lossCombinations(numbers, many - 1, at + 1)) yield [numbers[at] as number, ...rest];
   }
 }

@@ -4,7 +4,7 @@
  */
 import { decodeRequest, type NodeOutput } from '#node';
 import { assert, type Entry, type Message } from '#raft';
-import type { Renaming } from './prints.ts';
+import type { Renaming } from './fingerprints.ts';
 
 /** What all the rest is held by; constants; names of work; who waits for an answer; what is derived from the rest; and time and chance, which stand still here. */
 const LEFT_OUT = new Set([

@@ -1,37 +1,37 @@
 /** Where states came from, and those of one depth: whole numbers, packed. */
 
 /** A list of whole numbers that grows. */
-export class Numbers {
+export class IntList {
   length = 0;
-  #places = new Int32Array(1_024);
+  #values = new Int32Array(1_024);
 
   push(value: number): void {
-    if (this.length === this.#places.length) {
+    if (this.length === this.#values.length) {
       const more = new Int32Array(2 * this.length);
-      more.set(this.#places);
-      this.#places = more;
+      more.set(this.#values);
+      this.#values = more;
     }
-    this.#places[this.length++] = value;
+    this.#values[this.length++] = value;
   }
 
   at(place: number): number {
-    return this.#places[place] as number;
+    return this.#values[place] as number;
   }
 
   set(place: number, value: number): void {
-    this.#places[place] = value;
+    this.#values[place] = value;
   }
 
   /** A copy of no more than there is. */
   packed(): Int32Array<ArrayBuffer> {
-    return this.#places.slice(0, this.length);
+    return this.#values.slice(0, this.length);
   }
 }
 
 /** For each state, in the order found, the state and the choice that led to it first. State 0 is the first. */
 export class Trail {
-  readonly #from = new Numbers();
-  readonly #choice = new Numbers();
+  readonly #from = new IntList();
+  readonly #choice = new IntList();
 
   constructor() {
     this.add(0, 0);

@@ -1,6 +1,7 @@
 /** The page's side of the worker that checks client histories: what was asked last is answered, and whatever was asked before it ends at once. */
-import { Beside } from './beside.ts';
+
 import type { CheckReply, CheckRequest, KeyCalls } from './check-protocol.ts';
+import { WorkerHandle } from './worker-handle.ts';
 
 /** A worker that a browser kills for want of memory says nothing. Far more than one key takes; milliseconds. */
 const PATIENCE = 60_000;
@@ -8,7 +9,7 @@ const PATIENCE = 60_000;
 export class CallChecker {
   readonly #checked: (key: string, verdict: CheckReply['verdict']) => void;
   readonly #failed: () => void;
-  #worker: Beside<CheckRequest, CheckReply> | undefined;
+  #worker: WorkerHandle<CheckRequest, CheckReply> | undefined;
   #asked = 0;
   /** Keys that are not answered yet. */
   #waiting = 0;
@@ -35,8 +36,8 @@ export class CallChecker {
     this.#waiting = 0;
   }
 
-  #start(): Beside<CheckRequest, CheckReply> {
-    return new Beside(() => new Worker(new URL('./calls-worker.ts', import.meta.url), { type: 'module' }), {
+  #start(): WorkerHandle<CheckRequest, CheckReply> {
+    return new WorkerHandle(() => new Worker(new URL('./calls-worker.ts', import.meta.url), { type: 'module' }), {
       patience: PATIENCE,
       heard: ({ id, key, verdict }) => {
         if (id !== this.#asked) return true;

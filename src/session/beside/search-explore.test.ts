@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '#scenario';
 import { explore } from './search-explore.ts';
-import type { ExploreOrder, ExploreReport } from './search-protocol.ts';
+import type { ExploreJob, ExploreReport } from './search-protocol.ts';
 
-const ORDER: ExploreOrder = { brokenRules: ['M17'], bounds: { campaigns: 2, requests: 0, crashes: 0, flights: 3 }, states: 100_000 };
+const JOB: ExploreJob = { brokenRules: ['M17'], bounds: { campaigns: 2, requests: 0, crashes: 0, flights: 3 }, states: 100_000 };
 
 /** A clock that goes on by 50 ms at every look. */
 function clock(): () => number {
@@ -14,14 +14,14 @@ function clock(): () => number {
   };
 }
 
-async function reportsOf(order: ExploreOrder): Promise<readonly ExploreReport[]> {
+async function reportsOf(job: ExploreJob): Promise<readonly ExploreReport[]> {
   const reports: ExploreReport[] = [];
-  await explore(order, clock(), (report) => reports.push(report));
+  await explore(job, clock(), (report) => reports.push(report));
   return reports;
 }
 
 test('the shortest behaviour that breaks a property is a run that breaks it', async () => {
-  const last = (await reportsOf(ORDER)).at(-1);
+  const last = (await reportsOf(JOB)).at(-1);
   if (last?.type !== 'reached') return expect.unreachable();
   const { property, scenario, frame, depth } = last.found;
   expect([property, depth]).toEqual(['elected-by-quorum', 4]);
@@ -30,7 +30,7 @@ test('the shortest behaviour that breaks a property is a run that breaks it', as
 });
 
 test('it reports how far it is, and that nothing breaks, with whether all was looked at', async () => {
-  const small: ExploreOrder = { brokenRules: [], bounds: { campaigns: 1, requests: 1, crashes: 0, flights: 2 }, states: 100_000 };
+  const small: ExploreJob = { brokenRules: [], bounds: { campaigns: 1, requests: 1, crashes: 0, flights: 2 }, states: 100_000 };
   const reports = await reportsOf(small);
   expect(reports.length).toBeGreaterThan(3);
   expect(reports.slice(0, -1).every(({ type }) => type === 'exploring')).toBe(true);

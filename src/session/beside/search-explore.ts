@@ -1,21 +1,21 @@
 /** Looking at every behaviour up to a bound, with reports while it goes on. Real time is handed in. */
-import { type Breadth, breadthTogether, type Sharer } from '#proof';
-import type { ExploreEffort, ExploreOrder, ExploreReport } from './search-protocol.ts';
+import { type Breadth, parallelBreadthSearch, type RemoteShare } from '#proof';
+import type { ExploreEffort, ExploreJob, ExploreReport } from './search-protocol.ts';
 
 /** Milliseconds from one report to the next. */
 const SLICE = 80;
 const MEMBERS = 3;
 
-export function breadthOf({ brokenRules, bounds, states }: ExploreOrder): Breadth {
+export function breadthOf({ brokenRules, bounds, states }: ExploreJob): Breadth {
   return { voters: MEMBERS, brokenRules, bounds, states };
 }
 
 /** The last report is `reached` or `unbroken`. `others`: take the shares from number 1 on. */
 export async function explore(
-  order: ExploreOrder,
+  job: ExploreJob,
   millis: () => number,
   report: (report: ExploreReport) => void,
-  others: readonly Sharer[] = [],
+  others: readonly RemoteShare[] = [],
 ): Promise<void> {
   const began = millis();
   let due = began + SLICE;
@@ -25,8 +25,8 @@ export async function explore(
     depth,
     millis: millis() - began,
   });
-  const all = await breadthTogether(breadthOf(order), others, {
-    tell: (progress) => {
+  const all = await parallelBreadthSearch(breadthOf(job), others, {
+    onProgress: (progress) => {
       if (millis() < due) return;
       report({ type: 'exploring', effort: effortOf(progress) });
       due = millis() + SLICE;

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { FakeWorker, useFakeWorkers } from './fake-worker.testkit.ts';
 import { startExploring, startSearch } from './search-host.ts';
-import type { ExploreOrder, ExploreReport, SearchOrder, SearchReport } from './search-protocol.ts';
+import type { ExploreJob, ExploreReport, SearchJob, SearchReport } from './search-protocol.ts';
 
-const ORDER: SearchOrder = { brokenRules: ['M06'], goal: undefined, seed: 1, events: 1_000, millis: 1_000 };
+const JOB: SearchJob = { brokenRules: ['M06'], goal: undefined, seed: 1, events: 1_000, millis: 1_000 };
 const EFFORT = { schedules: 1, events: 1, millis: 1, aside: [] };
 const SEARCHING: SearchReport = { type: 'searching', effort: EFFORT, strategy: 'swarm' };
 
@@ -14,7 +14,7 @@ afterEach(() => {
 
 function begin() {
   const heard: SearchReport['type'][] = [];
-  const stop = startSearch(ORDER, ({ type }) => heard.push(type));
+  const stop = startSearch(JOB, ({ type }) => heard.push(type));
   return { heard, stop, worker: FakeWorker.started[0] };
 }
 
@@ -39,12 +39,12 @@ test('a search that ends ends its worker', () => {
 test('a search has a worker a core; what the others make goes to the first, and all end with it', () => {
   useFakeWorkers();
   const heard: SearchReport['type'][] = [];
-  startSearch(ORDER, ({ type }) => heard.push(type), 3);
+  startSearch(JOB, ({ type }) => heard.push(type), 3);
   const [main, second, third] = FakeWorker.started;
   expect(FakeWorker.started.map(({ sent }) => sent[0])).toEqual([
-    { type: 'search', order: ORDER, of: 3 },
-    { type: 'help', order: ORDER, index: 2, of: 3 },
-    { type: 'help', order: ORDER, index: 3, of: 3 },
+    { type: 'search', job: JOB, of: 3 },
+    { type: 'help', job: JOB, index: 2, of: 3 },
+    { type: 'help', job: JOB, index: 3, of: 3 },
   ]);
   const made = [{ number: 2, events: 10, isHit: false, wrong: undefined }];
   second?.says({ type: 'helped', made });
@@ -59,16 +59,16 @@ test('a search has a worker a core; what the others make goes to the first, and 
 });
 
 test('every behaviour is looked at by a worker a core, that all end with the last report, when one fails, or when it is stopped', () => {
-  const order: ExploreOrder = { brokenRules: [], bounds: { campaigns: 1, requests: 0, crashes: 0 }, states: 100 };
+  const job: ExploreJob = { brokenRules: [], bounds: { campaigns: 1, requests: 0, crashes: 0 }, states: 100 };
   const effort = { states: 1, choices: 1, depth: 1, millis: 1 };
   const explored = (end: (stop: () => void, other: FakeWorker, main: FakeWorker) => void) => {
     useFakeWorkers();
     const heard: ExploreReport['type'][] = [];
-    const stop = startExploring(order, ({ type }) => heard.push(type), 2);
+    const stop = startExploring(job, ({ type }) => heard.push(type), 2);
     const [other, main] = FakeWorker.started;
     if (other === undefined || main === undefined) return expect.unreachable();
-    expect(other.sent).toMatchObject([{ type: 'share', order, index: 1, of: 2 }]);
-    expect(main.sent).toMatchObject([{ type: 'explore', order, others: [expect.anything()] }]);
+    expect(other.sent).toMatchObject([{ type: 'share', job, index: 1, of: 2 }]);
+    expect(main.sent).toMatchObject([{ type: 'explore', job, others: [expect.anything()] }]);
     main.says({ type: 'explore', report: { type: 'exploring', effort } });
     expect([other.isEnded, main.isEnded]).toEqual([false, false]);
     end(stop, other, main);

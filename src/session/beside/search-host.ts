@@ -1,17 +1,17 @@
 /** The page's side of the worker of proofs: a search that can be stopped at any moment, and a counter of what the rules are asked. */
 
 import { startTaskWorker } from '#page/start-task-worker.ts';
-import { Beside } from './beside.ts';
 import type {
-  CountOrder,
+  CountJob,
   CountReport,
-  ExploreOrder,
+  ExploreJob,
   ExploreReport,
   ProofReply,
   ProofRequest,
-  SearchOrder,
+  SearchJob,
   SearchReport,
 } from './search-protocol.ts';
+import { WorkerHandle } from './worker-handle.ts';
 
 type Failed = SearchReport & { readonly type: 'failed' };
 
@@ -25,14 +25,14 @@ const WORKERS = 8;
  * Searches in workers, one a core, until `found`, `nothing` or `failed` is reported; the hit is the same with any number of them. Gives how
  * to stop it: at once, and then nothing more is reported.
  */
-export function startSearch(order: SearchOrder, report: (report: SearchReport) => void, cores = coresHere()): () => void {
+export function startSearch(job: SearchJob, report: (report: SearchReport) => void, cores = coresHere()): () => void {
   const of = Math.min(cores, WORKERS);
-  const helpers: Beside<ProofRequest, ProofReply>[] = [];
+  const helpers: WorkerHandle<ProofRequest, ProofReply>[] = [];
   const endAll = () => {
     for (const helper of helpers) helper.end();
   };
   const main = startWork<SearchReport>(
-    { type: 'search', order, of },
+    { type: 'search', job, of },
     (told) => {
       if (told.type !== 'searching') endAll();
       report(told);
@@ -46,7 +46,7 @@ export function startSearch(order: SearchOrder, report: (report: SearchReport) =
       () => {},
       undefined,
     );
-    helper.ask({ type: 'help', order, index, of });
+    helper.ask({ type: 'help', job, index, of });
     helpers.push(helper);
   }
   return () => {
@@ -60,9 +60,9 @@ function coresHere(): number {
 }
 
 /** The same, until `reached`, `unbroken` or `failed`. */
-export function startExploring(order: ExploreOrder, report: (report: ExploreReport) => void, cores = coresHere()): () => void {
+export function startExploring(job: ExploreJob, report: (report: ExploreReport) => void, cores = coresHere()): () => void {
   const of = Math.min(cores, WORKERS);
-  const sharers: Beside<ProofRequest, ProofReply>[] = [];
+  const sharers: WorkerHandle<ProofRequest, ProofReply>[] = [];
   const endAll = () => {
     for (const sharer of sharers) sharer.end();
     main.end();
@@ -79,12 +79,12 @@ export function startExploring(order: ExploreOrder, report: (report: ExploreRepo
       (detail) => told({ type: 'failed', detail }),
       undefined,
     );
-    sharer.tell({ type: 'share', order, index: i + 1, of, port }, [port]);
+    sharer.tell({ type: 'share', job, index: i + 1, of, port }, [port]);
     sharers.push(sharer);
     return port1;
   });
   const main = startWork<ExploreReport>(
-    { type: 'explore', order, others },
+    { type: 'explore', job, others },
     told,
     (reply) => (reply.type === 'explore' ? reply.report : undefined),
     others,
@@ -123,7 +123,7 @@ function startWork<Report extends { readonly type: string }>(
 
 /** Counts one run after another in a worker that stays; only what was asked last is answered. */
 export class RuleCounter {
-  readonly #worker: Beside<ProofRequest, ProofReply>;
+  readonly #worker: WorkerHandle<ProofRequest, ProofReply>;
   #asked = 0;
 
   /** `failed`: there is no answer to come any more. */
@@ -139,9 +139,9 @@ export class RuleCounter {
     );
   }
 
-  ask(order: CountOrder): void {
+  ask(job: CountJob): void {
     this.#asked += 1;
-    this.#worker.ask({ type: 'count', id: this.#asked, order });
+    this.#worker.ask({ type: 'count', id: this.#asked, job });
   }
 
   close(): void {
@@ -153,7 +153,7 @@ function startWorker(
   heard: (reply: ProofReply) => boolean,
   failed: (detail: string) => void,
   patience: number | undefined,
-): Beside<ProofRequest, ProofReply> {
+): WorkerHandle<ProofRequest, ProofReply> {
   const start = () => startTaskWorker('search');
-  return new Beside(start, { heard, failed, patience });
+  return new WorkerHandle(start, { heard, failed, patience });
 }

@@ -1,14 +1,24 @@
 /** What the worker of proofs is asked, and what it reports: plain data. */
-import type { Aside, Bounds, BreadthFound, BreadthProgress, Found, Outcome, PredicateName, Strategy, Tally } from '#proof';
+import type {
+  Bounds,
+  BreadthFound,
+  BreadthProgress,
+  OtherFailure,
+  PredicateName,
+  ScheduleOutcome,
+  SearchHit,
+  Strategy,
+  Tally,
+} from '#proof';
 import type { BreakId } from '#raft';
 import type { Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
 
-export interface SearchOrder {
+export interface SearchJob {
   readonly brokenRules: readonly BreakId[];
   /** Looked for; undefined: any broken property. */
   readonly goal: PredicateName | undefined;
-  /** 32-bit unsigned: the same order finds the same run. */
+  /** 32-bit unsigned: the same job finds the same run. */
   readonly seed: number;
   /** Limits: events tried in all, and real milliseconds. Making a hit small comes on top. */
   readonly events: number;
@@ -21,7 +31,7 @@ export interface SearchEffort {
   readonly events: number;
   readonly millis: number;
   /** Where a goal is looked for: what has gone wrong on the way in other runs. */
-  readonly aside: readonly Aside[];
+  readonly aside: readonly OtherFailure[];
 }
 
 export type SearchReport =
@@ -29,13 +39,13 @@ export type SearchReport =
   /** `tried`: smaller runs tried so far; `acts`: of the smallest of them that still goes wrong. */
   | { readonly type: 'minimising'; readonly effort: SearchEffort; readonly tried: number; readonly acts: number }
   /** `frame`: where it goes wrong, in the small run, or else in the run as it was hit. */
-  | { readonly type: 'found'; readonly effort: SearchEffort; readonly found: Found; readonly frame: FrameNumber }
+  | { readonly type: 'found'; readonly effort: SearchEffort; readonly found: SearchHit; readonly frame: FrameNumber }
   | { readonly type: 'nothing'; readonly effort: SearchEffort; readonly limit: 'events' | 'time' }
   /** The worker died, says nothing, or there is none. */
   | { readonly type: 'failed'; readonly detail: string };
 
 /** Every behaviour of three members up to a bound. */
-export interface ExploreOrder {
+export interface ExploreJob {
   readonly brokenRules: readonly BreakId[];
   readonly bounds: Bounds;
   /** To look at, at most. */
@@ -54,7 +64,7 @@ export type ExploreReport =
   | { readonly type: 'unbroken'; readonly effort: ExploreEffort; readonly whole: boolean }
   | { readonly type: 'failed'; readonly detail: string };
 
-export interface CountOrder {
+export interface CountJob {
   readonly scenario: Scenario;
   readonly head: FrameNumber;
 }
@@ -66,22 +76,22 @@ export interface CountReport {
 }
 
 /** What a run of a search gave, by its number. */
-export type Made = Outcome & { readonly number: number };
+export type NumberedOutcome = ScheduleOutcome & { readonly number: number };
 
 export type ProofRequest =
   /** `of`: workers that share the runs, with this one. */
-  | { readonly type: 'search'; readonly order: SearchOrder; readonly of: number }
+  | { readonly type: 'search'; readonly job: SearchJob; readonly of: number }
   /** Makes every `of`-th run, from the `index`-th on, for another worker's search. */
-  | { readonly type: 'help'; readonly order: SearchOrder; readonly index: number; readonly of: number }
-  | { readonly type: 'helped'; readonly made: readonly Made[] }
+  | { readonly type: 'help'; readonly job: SearchJob; readonly index: number; readonly of: number }
+  | { readonly type: 'helped'; readonly made: readonly NumberedOutcome[] }
   /** `others`: where those are asked who take shares. */
-  | { readonly type: 'explore'; readonly order: ExploreOrder; readonly others: readonly MessagePort[] }
+  | { readonly type: 'explore'; readonly job: ExploreJob; readonly others: readonly MessagePort[] }
   /** To take the share `index` of `of`, and to be asked by that port. */
-  | { readonly type: 'share'; readonly order: ExploreOrder; readonly index: number; readonly of: number; readonly port: MessagePort }
-  | { readonly type: 'count'; readonly id: number; readonly order: CountOrder };
+  | { readonly type: 'share'; readonly job: ExploreJob; readonly index: number; readonly of: number; readonly port: MessagePort }
+  | { readonly type: 'count'; readonly id: number; readonly job: CountJob };
 
 export type ProofReply =
   | { readonly type: 'search'; readonly report: SearchReport }
-  | { readonly type: 'helped'; readonly made: readonly Made[] }
+  | { readonly type: 'helped'; readonly made: readonly NumberedOutcome[] }
   | { readonly type: 'explore'; readonly report: ExploreReport }
   | { readonly type: 'count'; readonly id: number; readonly report: CountReport };

@@ -1,7 +1,7 @@
 /** Answers the page's requests in the search worker: searches, explorations and rule counts. */
 import { expose, wrap } from 'comlink';
 import type { ProgramLoader } from '#node';
-import { BreadthShare, type Helped } from '#proof';
+import { BreadthShare, type SharedSchedules } from '#proof';
 import { loadRunOptions, type RunOptions } from '#scenario';
 import { breadthOf, explore } from './search-explore.ts';
 import type { ExploreReport, ProofReply, ProofRequest } from './search-protocol.ts';
@@ -11,7 +11,7 @@ const millis = (): number => performance.now();
 const reply = (message: ProofReply): void => postMessage(message);
 const counter = new Counter();
 /** Runs that other workers have made for the search here. */
-const known: Helped['known'] = new Map();
+const known: SharedSchedules['known'] = new Map();
 
 /** Counts asked for before this one are no longer wanted. */
 let wanted = 0;
@@ -23,11 +23,11 @@ export function serveSearches(loadProgram: ProgramLoader): void {
 
 function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
   if (data.type === 'search') {
-    const work = searchInSlices(data.order, millis, { of: data.of, known });
+    const work = searchInSlices(data.job, millis, { of: data.of, known });
     return inTurns(() => told(work, (report) => reply({ type: 'search', report })));
   }
   if (data.type === 'help') {
-    const work = helpInSlices(data.order, data.index, data.of, millis);
+    const work = helpInSlices(data.job, data.index, data.of, millis);
     return inTurns(() => told(work, (made) => reply({ type: 'helped', made })));
   }
   if (data.type === 'helped') {
@@ -35,21 +35,21 @@ function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
     return;
   }
   if (data.type === 'explore') {
-    const { order, others } = data;
+    const { job, others } = data;
     const report = (told: ExploreReport) => reply({ type: 'explore', report: told });
     explore(
-      order,
+      job,
       millis,
       report,
       others.map((port) => wrap<BreadthShare>(port)),
     ).catch(fail);
     return;
   }
-  if (data.type === 'share') return expose(new BreadthShare(breadthOf(data.order), data.index, data.of), data.port);
-  const { id, order } = data;
+  if (data.type === 'share') return expose(new BreadthShare(breadthOf(data.job), data.index, data.of), data.port);
+  const { id, job } = data;
   wanted = id;
   const begin = (options: RunOptions) => {
-    const work = counter.count(order, millis, options);
+    const work = counter.count(job, millis, options);
     inTurns(() => {
       if (id !== wanted) return false;
       const { done, value } = work.next();
@@ -57,7 +57,7 @@ function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
       return done !== true;
     });
   };
-  loadRunOptions(order.scenario, loadProgram).then(begin, fail);
+  loadRunOptions(job.scenario, loadProgram).then(begin, fail);
 }
 
 /** What goes wrong in a promise is nobody's error: it is thrown outside of it. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario } from '#scenario';
-import type { SearchOrder } from './search-protocol.ts';
+import type { SearchJob } from './search-protocol.ts';
 import { Counter, searchInSlices } from './search-work.ts';
 
-const ORDER: SearchOrder = { brokenRules: ['M06'], goal: undefined, seed: 1, events: 500_000, millis: 60_000 };
+const JOB: SearchJob = { brokenRules: ['M06'], goal: undefined, seed: 1, events: 500_000, millis: 60_000 };
 
 /** A clock that goes on by `step` at every look. */
 function clock(step: number): () => number {
@@ -15,7 +15,7 @@ function clock(step: number): () => number {
 }
 
 test('a search reports how far it is, and at last the hit, made small, which breaks the property it names', () => {
-  const reports = [...searchInSlices(ORDER, clock(50))];
+  const reports = [...searchInSlices(JOB, clock(50))];
   expect(reports.slice(0, -1).every(({ type }) => type === 'searching' || type === 'minimising')).toBe(true);
   const last = reports.at(-1);
   if (last?.type !== 'found' || last.found.failure?.type !== 'violation') return expect.unreachable();
@@ -31,7 +31,7 @@ test('a search reports how far it is, and at last the hit, made small, which bre
 });
 
 test('what is not found within the limits is said, with the limit', () => {
-  const sound: SearchOrder = { ...ORDER, brokenRules: [], events: 3_000 };
+  const sound: SearchJob = { ...JOB, brokenRules: [], events: 3_000 };
   expect([...searchInSlices(sound, clock(0.1))].at(-1)).toMatchObject({ type: 'nothing', limit: 'events' });
   const short = [...searchInSlices({ ...sound, events: 1_000_000, millis: 100 }, clock(50))].at(-1);
   expect(short).toMatchObject({ type: 'nothing', limit: 'time' });
@@ -39,13 +39,13 @@ test('what is not found within the limits is said, with the limit', () => {
 });
 
 test('a goal is searched for in a sound cluster too', () => {
-  const reports = [...searchInSlices({ ...ORDER, brokenRules: [], goal: 'two-leaders' }, clock(0))];
+  const reports = [...searchInSlices({ ...JOB, brokenRules: [], goal: 'two-leaders' }, clock(0))];
   expect(reports.at(-1)).toMatchObject({ type: 'found', found: { failure: undefined } });
 });
 
 test('what else is broken on the way to a goal is told, and does not end the search', () => {
-  const order: SearchOrder = { ...ORDER, brokenRules: ['M30'], goal: 'overwritten', events: 200_000 };
-  const reports = [...searchInSlices(order, clock(50))];
+  const job: SearchJob = { ...JOB, brokenRules: ['M30'], goal: 'overwritten', events: 200_000 };
+  const reports = [...searchInSlices(job, clock(50))];
   const last = reports.at(-1);
   if (last?.type !== 'found') return expect.unreachable();
   // The very first run breaks the property; the goal takes a run in which nothing is broken before.
@@ -53,7 +53,7 @@ test('what else is broken on the way to a goal is told, and does not end the sea
   expect(last.found.schedules).toBeGreaterThan(1);
   const { scenario, frame } = last.found.minimised ?? expect.unreachable();
   expect(runScenario(scenario, frame).last.facts.map(({ type }) => type)).toContain('ConflictFound');
-  const none = [...searchInSlices({ ...order, goal: 'stuck-joint', events: 5_000 }, clock(0))].at(-1);
+  const none = [...searchInSlices({ ...job, goal: 'stuck-joint', events: 5_000 }, clock(0))].at(-1);
   expect(none).toMatchObject({ type: 'nothing', effort: { aside: expect.arrayContaining(['elected-by-quorum']) } });
 });
 

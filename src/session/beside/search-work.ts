@@ -1,8 +1,8 @@
 /** The work of the worker of proofs, in slices: between two of them it can be asked something else. Real time is handed in. */
-import { CountedRun, type Found, goalOf, type Helped, help, type SearchOptions, type SearchProgress, search } from '#proof';
+import { CountedRun, goalOf, help, type SearchHit, type SearchOptions, type SearchProgress, type SharedSchedules, search } from '#proof';
 import { framesOfActs, type RunOptions } from '#scenario';
 import { DEFAULT_SETUP, type FrameNumber } from '#sim';
-import type { CountOrder, CountReport, Made, SearchEffort, SearchOrder, SearchReport } from './search-protocol.ts';
+import type { CountJob, CountReport, NumberedOutcome, SearchEffort, SearchJob, SearchReport } from './search-protocol.ts';
 
 /** How long one slice may take, in milliseconds, and EVENTS_A_STEP events more: a report follows each, so a person sees it move. */
 const SLICE = 80;
@@ -11,9 +11,9 @@ const SLICE = 80;
 const FRAMES = 500;
 
 /** Reports after every slice; the last report is `found` or `nothing`. */
-export function* searchInSlices(order: SearchOrder, millis: () => number, helped?: Helped): Generator<SearchReport> {
+export function* searchInSlices(job: SearchJob, millis: () => number, helped?: SharedSchedules): Generator<SearchReport> {
   const began = millis();
-  const work = search(optionsOf(order), helped);
+  const work = search(optionsOf(job), helped);
   const effort = ({ schedules, events, aside }: Omit<SearchEffort, 'millis'>): SearchEffort => ({
     schedules,
     events,
@@ -36,7 +36,7 @@ export function* searchInSlices(order: SearchOrder, millis: () => number, helped
     }
     last = value;
     const now = millis();
-    if (value.phase === 'searching' && now - began >= order.millis) {
+    if (value.phase === 'searching' && now - began >= job.millis) {
       yield { type: 'nothing', effort: effort(last), limit: 'time' };
       return;
     }
@@ -47,10 +47,10 @@ export function* searchInSlices(order: SearchOrder, millis: () => number, helped
 }
 
 /** What was made in each slice, until a run hits. */
-export function* helpInSlices(order: SearchOrder, index: number, of: number, millis: () => number): Generator<readonly Made[]> {
-  let made: Made[] = [];
+export function* helpInSlices(job: SearchJob, index: number, of: number, millis: () => number): Generator<readonly NumberedOutcome[]> {
+  let made: NumberedOutcome[] = [];
   let sliceEnd = millis() + SLICE;
-  for (const one of help(optionsOf(order), index, of)) {
+  for (const one of help(optionsOf(job), index, of)) {
     made.push(one);
     if (!one.isHit && millis() < sliceEnd) continue;
     yield made;
@@ -59,12 +59,12 @@ export function* helpInSlices(order: SearchOrder, index: number, of: number, mil
   }
 }
 
-function optionsOf({ brokenRules, seed, events, goal }: SearchOrder): SearchOptions {
+function optionsOf({ brokenRules, seed, events, goal }: SearchJob): SearchOptions {
   const timeout = DEFAULT_SETUP.electionTick * DEFAULT_SETUP.tick;
   return { brokenRules, seed, events, ...(goal && { goal: goalOf(goal, timeout) }) };
 }
 
-function frameOf({ minimised, failure, scenario }: Found): FrameNumber {
+function frameOf({ minimised, failure, scenario }: SearchHit): FrameNumber {
   if (minimised !== undefined) return minimised.frame;
   if (failure?.type === 'violation') return failure.violation.frame;
   return failure?.frame ?? framesOfActs(scenario);
@@ -81,7 +81,7 @@ export class Counter {
   #run: CountedRun | undefined;
 
   /** Undefined after every slice but the last. */
-  *count({ scenario, head }: CountOrder, millis: () => number, options: RunOptions = {}): Generator<undefined, CountReport> {
+  *count({ scenario, head }: CountJob, millis: () => number, options: RunOptions = {}): Generator<undefined, CountReport> {
     if (this.#run?.continues(scenario) !== true) this.#run = new CountedRun(scenario, options);
     const run = this.#run;
     let sliceEnd = millis() + SLICE;

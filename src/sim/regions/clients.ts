@@ -9,22 +9,22 @@ import type { Frame, Refused } from '../frame.ts';
 import type { ClusterSetup } from '../setup.ts';
 
 /** What one client wants, however often it asks. Clients are called by the node at which they ask first. */
-export interface Wish {
+export interface RoutedRequest {
   readonly client: NodeId;
   readonly op: ClientOp;
   /** When it was asked first. */
   readonly since: VirtualTime;
   /** The leader that it was last told to ask. */
-  readonly told?: NodeId;
+  readonly leaderHint?: NodeId;
 }
 
-interface Asked extends Wish {
+interface PendingCall extends RoutedRequest {
   readonly region: number;
   readonly call: number;
 }
 
 /** A wish that was refused and is asked again. */
-export interface Again extends Wish {
+export interface PendingRetry extends RoutedRequest {
   readonly due: VirtualTime;
   /** Asked next if it is a member there, else the one after it. */
   readonly near: NodeId;
@@ -33,88 +33,88 @@ export interface Again extends Wish {
 
 export class RegionClients {
   private readonly setup: ClusterSetup;
-  private readonly known = new Map<NodeId, readonly RegionInfo[]>();
-  private asked: readonly Asked[] = [];
+  private readonly regionCaches = new Map<NodeId, readonly RegionInfo[]>();
+  private pending: readonly PendingCall[] = [];
   /** Ascending by time. */
-  private again: readonly Again[] = [];
+  private retries: readonly PendingRetry[] = [];
 
   constructor(setup: ClusterSetup) {
     this.setup = setup;
   }
 
   /** The region that the client takes for that of the key. `placement`: all that are; it has every key, unless a disk from outside says otherwise. */
-  regionOf({ client, op: { key } }: Pick<Wish, 'client' | 'op'>, placement: readonly RegionInfo[]): RegionInfo {
-    const found = [...(this.known.get(client) ?? []), ...placement].find((info) => hasKey(info, key));
+  regionOf({ client, op: { key } }: Pick<RoutedRequest, 'client' | 'op'>, placement: readonly RegionInfo[]): RegionInfo {
+    const found = [...(this.regionCaches.get(client) ?? []), ...placement].find((info) => hasKey(info, key));
     return found ?? (placement[0] as RegionInfo);
   }
 
   /** It asks that region now, and will remember it. */
-  wait({ client, op, since, told = 0 }: Wish, info: RegionInfo, call: number): void {
+  recordCall({ client, op, since, leaderHint = 0 }: RoutedRequest, info: RegionInfo, call: number): void {
     this.learn(client, [info]);
-    this.asked = [...this.asked, { client, op, since, told, region: info.region, call }];
+    this.pending = [...this.pending, { client, op, since, leaderHint, region: info.region, call }];
   }
 
   /** Who was refused in this frame of that region learns, and will ask again. */
-  hear(region: number, { calls, time, number: frame }: Frame): void {
-    for (const asked of this.asked) {
+  collectReplies(region: number, { calls, time, number: frame }: Frame): void {
+    for (const asked of this.pending) {
       const call = asked.region === region ? calls.find((each) => each.call === asked.call) : undefined;
       if (call === undefined || call.status === 'pending') continue;
-      this.asked = this.asked.filter((each) => each !== asked);
+      this.pending = this.pending.filter((each) => each !== asked);
       const { node, result } = call;
-      if (result !== undefined && 'refused' in result) this.refused(asked, { region, node, refusal: result, frame }, time);
+      if (result !== undefined && 'refused' in result) this.scheduleRetry(asked, { region, node, refusal: result, frame }, time);
     }
   }
 
   /** Where it learns nothing (there is no leader, or the member knows less than the client) it waits for half an election timeout. */
-  refused({ client, op, since, told = 0 }: Wish, because: Refused, time: VirtualTime): void {
+  scheduleRetry({ client, op, since, leaderHint = 0 }: RoutedRequest, because: Refused, time: VirtualTime): void {
     const { latency, tick, electionTick } = this.setup;
     const { node, refusal, region } = because;
-    const before = this.known.get(client);
+    const before = this.regionCaches.get(client);
     if (refusal.reason === 'epoch-not-match') this.learn(client, refusal.regions);
     if (refusal.reason === 'region-not-found') this.forget(client, region);
     const named = refusal.reason === 'not-leader' ? refusal.leader : 0;
     // Whom it was told to ask did not answer. Runs from before ask again and again.
     const isNew = this.setup.hibernate || this.setup.leaderMissing > 0;
-    const leader = isNew && named === told ? 0 : named;
+    const leader = isNew && named === leaderHint ? 0 : named;
     const known = before?.find((info) => info.region === region);
     if (isNew && leader !== 0 && known?.members.every(([id]) => id !== leader)) this.forget(client, region);
-    const isWiser = leader !== 0 || this.known.get(client) !== before;
+    const isWiser = leader !== 0 || this.regionCaches.get(client) !== before;
     const due = time + (isWiser ? latency : Math.max(latency, (tick * electionTick) >> 1));
     const near = leader || (refusal.reason === 'epoch-not-match' ? node : node + 1);
-    this.again = [...this.again, { client, op, since, told: leader, because, near, due }].sort((a, b) => a.due - b.due);
+    this.retries = [...this.retries, { client, op, since, leaderHint: leader, because, near, due }].sort((a, b) => a.due - b.due);
   }
 
   /** The next that can be asked, if it is due before `end`; a client gives up in the end. */
-  next(now: VirtualTime, end: VirtualTime | undefined, canAsk: (again: Again) => boolean): Again | undefined {
-    for (const again of this.again) {
+  next(now: VirtualTime, end: VirtualTime | undefined, canAsk: (again: PendingRetry) => boolean): PendingRetry | undefined {
+    for (const again of this.retries) {
       if (end !== undefined && end <= again.due) return undefined;
       if (this.isWaiting(again, now) && canAsk(again)) return again;
     }
     return undefined;
   }
 
-  take(taken: Again, now: VirtualTime): void {
-    this.again = this.again.filter((again) => again !== taken && this.isWaiting(again, now));
+  take(taken: PendingRetry, now: VirtualTime): void {
+    this.retries = this.retries.filter((again) => again !== taken && this.isWaiting(again, now));
   }
 
-  private isWaiting({ since, due }: Again, now: VirtualTime): boolean {
+  private isWaiting({ since, due }: PendingRetry, now: VirtualTime): boolean {
     return Math.max(now, due) < since + this.setup.callTimeout;
   }
 
   private forget(client: NodeId, region: number): void {
-    const before = this.known.get(client) ?? [];
-    this.known.set(
+    const before = this.regionCaches.get(client) ?? [];
+    this.regionCaches.set(
       client,
       before.filter((info) => info.region !== region),
     );
   }
 
   private learn(client: NodeId, infos: readonly RegionInfo[]): void {
-    const before = this.known.get(client) ?? [];
+    const before = this.regionCaches.get(client) ?? [];
     const newer = infos.filter((info) => before.every((old) => old.region !== info.region || isOlder(old, info)));
     if (newer.length === 0) return;
     const kept = before.filter((old) => newer.every((info) => old.region !== info.region));
-    this.known.set(client, [...newer, ...kept]);
+    this.regionCaches.set(client, [...newer, ...kept]);
   }
 }
 

@@ -1,6 +1,6 @@
 /** The simulation of one group among many on the same machines: members come to be while it runs, and clients are sent here by other groups. */
 
-import type { ClientOp, Letter, NodeInput, NodeOutput } from '#node';
+import type { ClientOp, NodeInput, NodeOutput, RegionMessage } from '#node';
 import { assert, message, type NodeId } from '#raft';
 import type { FrameNumber, VirtualTime } from '../command.ts';
 import type { Frame, FrameEvent, NodeView, Refused } from '../frame.ts';
@@ -13,27 +13,27 @@ import { Simulation } from '../simulation.ts';
 import { RegionNetwork } from '../variants/region-network.ts';
 import type { SimEvent, Upcoming } from '../world-types.ts';
 import { checkFirstLeader } from './monitor-first-leader.ts';
-import { Removed } from './monitor-removed.ts';
-import { Sleepers } from './monitor-sleep.ts';
+import { HibernationMonitor } from './monitor-hibernation.ts';
+import { RemovalMonitor } from './monitor-removed.ts';
 
 /** How a client comes to ask. */
-type Asked = FrameEvent & { readonly type: 'command' | 'retry' };
+type RequestEvent = FrameEvent & { readonly type: 'command' | 'retry' };
 
 /** An event of one member. `heard`: what of it its core was given. */
-interface Told {
+interface ReplicaEvent {
   readonly input: NodeInput | undefined;
   readonly output: NodeOutput | undefined;
-  readonly heard: NodeInput | undefined;
+  readonly coreInput: NodeInput | undefined;
   readonly time: VirtualTime;
 }
 
 export class GroupSimulation extends Simulation {
   /** What the simulation itself tells of the event that is under way. */
-  private told: Frame['facts'] = [];
+  private ownFacts: Frame['facts'] = [];
   /** The call of that event that no member answers. */
-  private stranger = 0;
-  private readonly sleepers = this.setup.hibernate ? new Sleepers(this.setup) : undefined;
-  private readonly removed = new Removed();
+  private callWithoutReplica = 0;
+  private readonly hibernationMonitor = this.setup.hibernate ? new HibernationMonitor(this.setup) : undefined;
+  private readonly removalMonitor = new RemovalMonitor();
 
   override peek(): Upcoming | undefined {
     const next = super.peek();
@@ -43,9 +43,9 @@ export class GroupSimulation extends Simulation {
   override settle(event: SimEvent, output: NodeOutput | undefined): Frame {
     const before = nodeOf(this.frame.nodes, event.node);
     const { input } = event;
-    const { told, stranger } = this;
-    this.told = [];
-    this.stranger = 0;
+    const { ownFacts: told, callWithoutReplica: stranger } = this;
+    this.ownFacts = [];
+    this.callWithoutReplica = 0;
     if (stranger > 0) this.calls.answer({ call: stranger, result: { ok: false, refused: true, reason: 'region-not-found' } }, event.time);
     // What the member has not been given says nothing of what it owes.
     const isIgnored = output?.facts.some(({ type }) => type === 'LetterIgnored' || type === 'MemberLeft' || type === 'FellAsleep');
@@ -57,7 +57,8 @@ export class GroupSimulation extends Simulation {
     const after = nodeOf(frame.nodes, event.node);
     const isSize = given.event.type === 'timer' && input?.type === 'admin' && input.op.type === 'split';
     const more = isSize ? this.tooLarge(frame, input.op.key) : told;
-    const findings = after === undefined ? [] : this.watched(before, after, { input, output, heard: given.input, time: frame.time });
+    const findings =
+      after === undefined ? [] : this.regionFindings(before, after, { input, output, coreInput: given.input, time: frame.time });
     if (findings.length + more.length === 0) return frame;
     const expected = frame.nodes.some(({ faults }) => faults.beyondModel);
     const broken = findings.map((finding) => ({ ...finding, frame: frame.number, expected }));
@@ -66,13 +67,17 @@ export class GroupSimulation extends Simulation {
   }
 
   /** What one group alone cannot break. */
-  private watched(before: NodeView | undefined, after: NodeView, { input, output, heard, time }: Told): readonly Finding[] {
+  private regionFindings(
+    before: NodeView | undefined,
+    after: NodeView,
+    { input, output, coreInput: heard, time }: ReplicaEvent,
+  ): readonly Finding[] {
     const watch = this.shared?.watch;
     if (watch === undefined) return [];
-    const sleepless = this.sleepers?.check(before, after, heard, time) ?? [];
+    const sleepless = this.hibernationMonitor?.check(before, after, heard, time) ?? [];
     const isFirst = this.shared?.isUnborn === true && this.setup.firstTimeouts[after.id - 1] === 1;
     const late = isFirst ? checkFirstLeader(after, heard) : [];
-    return [...watch(before, after), ...sleepless, ...this.removed.check(before, after, input, output), ...late];
+    return [...watch(before, after), ...sleepless, ...this.removalMonitor.check(before, after, input, output), ...late];
   }
 
   private tooLarge({ nodes }: Frame, key: string): Frame['facts'] {
@@ -85,8 +90,8 @@ export class GroupSimulation extends Simulation {
     const { node, due, time } = item;
     if (due.type !== 'deliver' || this.machine(node).view.health === 'up') return super.queuedEvent(item);
     this.queue.pushOverdue(time, node, due);
-    const letter: Letter | undefined = this.network.find(due.message)?.message;
-    const born = this.bear(node, Math.max(time, this.frame.time));
+    const letter: RegionMessage | undefined = this.network.find(due.message)?.message;
+    const born = this.startReplica(node, Math.max(time, this.frame.time));
     return { ...born, input: { ...born.input, life: letter?.envelope?.to ?? 0 } };
   }
 
@@ -95,13 +100,13 @@ export class GroupSimulation extends Simulation {
   }
 
   /** In the place of `next`: a split has made a member there. One that has only voted so far is started anew. */
-  bear(node: NodeId, time: VirtualTime): SimEvent & { readonly input: NodeInput & { readonly type: 'start' } } {
+  startReplica(node: NodeId, time: VirtualTime): SimEvent & { readonly input: NodeInput & { readonly type: 'start' } } {
     this.machine(node).renew();
     return { time, node, input: this.startInput(node), event: { type: 'boot', node } };
   }
 
   /** The world that it comes into: what people have done to links and machines so far. */
-  take({ nodes, links }: Pick<Frame, 'nodes' | 'links'>, time: VirtualTime): void {
+  inheritFaults({ nodes, links }: Pick<Frame, 'nodes' | 'links'>, time: VirtualTime): void {
     assert(this.network instanceof RegionNetwork, 'a region shares its connections');
     this.network.takeLinks(links);
     for (const { id, faults } of nodes) {
@@ -112,20 +117,20 @@ export class GroupSimulation extends Simulation {
   }
 
   /** In the place of `next`: a client asks a node that has no member of this region, and hears that. */
-  askStranger(node: NodeId, op: ClientOp, version: number, event: Asked, time: VirtualTime): SimEvent {
+  requestWithoutReplica(node: NodeId, op: ClientOp, version: number, event: RequestEvent, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const { call } = this.ask(node, op, time, version).request;
-    this.stranger = call;
+    this.callWithoutReplica = call;
     return { time, node, input: undefined, event: event.type === 'retry' ? { ...event, call } : event };
   }
 
   /** In the place of `next`: placement tells a member that has long had no leader that it is none any more. */
-  dismiss(node: NodeId, life: number, time: VirtualTime): SimEvent {
+  notifyRemoval(node: NodeId, life: number, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const envelope = { epoch: undefined, from: 0, to: life, isFarewell: true } as const;
-    const farewell: Letter = { ...message('MsgVoteResp', { from: node, to: node, reject: true }), envelope };
+    const farewell: RegionMessage = { ...message('MsgVoteResp', { from: node, to: node, reject: true }), envelope };
     const input = { type: 'message', ticks: this.machine(node).takeTicks(time), message: farewell } as const;
-    this.told = [{ type: 'PlacementAsked' }];
+    this.ownFacts = [{ type: 'PlacementAsked' }];
     return { time, node, input, event: { type: 'timer', node } };
   }
 
@@ -137,7 +142,7 @@ export class GroupSimulation extends Simulation {
   }
 
   /** In the place of `next`: a client that was refused elsewhere asks here, at a node that runs. */
-  refer(node: NodeId, op: ClientOp, version: number, because: Refused, time: VirtualTime): SimEvent {
+  retryRequest(node: NodeId, op: ClientOp, version: number, because: Refused, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const input = this.ask(node, op, time, version);
     return { time, node, input, event: { type: 'retry', node, call: input.request.call, because } };

@@ -25,7 +25,7 @@ export class GroupsWithComponents extends GroupsWithEpochs {
       groups: this.groups,
       cost: this.pipes.cost,
       frame: () => this.frame,
-      isRunning: (node) => this.isOn(node),
+      isRunning: (node) => this.isNodeRunning(node),
       replica: (group, node) => this.viewIn(group, node),
       commandTurn: (group, command, time) => this.turnOf(group, command, time),
       planRound: (time, run) => this.planRound(time, run),
@@ -63,8 +63,8 @@ export class GroupsWithComponents extends GroupsWithEpochs {
   }
 
   /** Adds the components' checks to the monitors. The base constructor calls this, so `components` is read only inside `watch`. */
-  protected override between(options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
-    const shared = super.between(options);
+  protected override crossRegionHooks(options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
+    const shared = super.crossRegionHooks(options);
     const { watch: watchRegions } = shared;
     if (watchRegions === undefined) return shared;
     const watch: Shared['watch'] = (before, after) => {

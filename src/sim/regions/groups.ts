@@ -28,7 +28,7 @@ export interface Group {
   upcoming: Upcoming | undefined;
 }
 
-interface Birth {
+interface PendingStart {
   readonly group: Group;
   readonly node: NodeId;
 }
@@ -56,7 +56,7 @@ export class ManyGroups implements World {
   private readonly disks = new Map<NodeId, DiskClock>();
   private readonly acts: { readonly command: Command; readonly at: VirtualTime }[] = [];
   protected frame: Frame;
-  private readonly births: Birth[] = [];
+  private readonly pendingStarts: PendingStart[] = [];
   /** Those whose event the machine is asked about now. */
   private turns: readonly Turn[] = [];
   /** Made once for each frame. */
@@ -67,7 +67,7 @@ export class ManyGroups implements World {
     this.setup = setup;
     this.pipes = new SharedPipes(setup, apart);
     const disk = (node: NodeId) => (apart ? undefined : this.disk(node));
-    const shared = { head: () => this.frame.number, disk, pipes: this.pipes, ...this.between(options) };
+    const shared = { head: () => this.frame.number, disk, pipes: this.pipes, ...this.crossRegionHooks(options) };
     this.seed = seed;
     this.options = options;
     this.shared = shared;
@@ -76,14 +76,14 @@ export class ManyGroups implements World {
       const simulation = new GroupSimulation(own, seedOfRegion(seed, at + 1), options, shared);
       return { region: at + 1, setup: own, simulation, upcoming: undefined };
     });
-    for (const group of this.groups) look(group);
+    for (const group of this.groups) updateUpcoming(group);
     const regions = this.groups.map(({ simulation }) => simulation.origin);
     this.origin = { ...(regions[0] as Frame), hash: seed, regions, keys: foundingKeys(setup) };
     this.frame = this.origin;
   }
 
   /** What else the groups have to do with each other. */
-  protected between(_options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
+  protected crossRegionHooks(_options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
     return {};
   }
 
@@ -101,13 +101,13 @@ export class ManyGroups implements World {
 
   peek(): Upcoming | undefined {
     const [act] = this.acts;
-    if (act === undefined) return (this.planOfBirth() ?? this.due)?.upcoming;
+    if (act === undefined) return (this.planOfStart() ?? this.due)?.upcoming;
     return { type: 'command', node: 'node' in act.command ? act.command.node : 0, time: this.timeOf(act.at) };
   }
 
   next(): SimEvent | undefined {
     const act = this.acts.shift();
-    const plan = act === undefined ? (this.planOfBirth() ?? this.due) : undefined;
+    const plan = act === undefined ? (this.planOfStart() ?? this.due) : undefined;
     this.turns = act === undefined ? (plan?.turns() ?? []) : this.turnsOf(act.command, this.timeOf(act.at));
     const [first] = this.turns;
     if (first === undefined) return plan && elsewhere(plan.upcoming.time);
@@ -130,7 +130,7 @@ export class ManyGroups implements World {
       const frame = group.simulation.settle(event, answer);
       regions[group.region - 1] = frame;
       settled.push(frame);
-      look(group);
+      updateUpcoming(group);
     };
     for (const turn of this.turns) {
       const answer = output?.groups?.find(({ region }) => region === turn.group.region);
@@ -144,7 +144,7 @@ export class ManyGroups implements World {
     }
     this.pipes.cost.kept += regions.length * 8;
     let keys = this.frame.keys ?? [];
-    for (const frame of settled) keys = this.split(keys, node, frame);
+    for (const frame of settled) keys = this.trackSplits(keys, node, frame);
     for (let region = regions.length; region < this.groups.length; region += 1)
       regions[region] = (this.groups[region] as Group).simulation.origin;
     const { placement, support } = this.frame;
@@ -154,14 +154,14 @@ export class ManyGroups implements World {
   }
 
   /** Where a split is applied its region gets a member; the first of them moves the border for clients. */
-  protected split(before: readonly Keys[], node: NodeId, { facts }: Frame): readonly Keys[] {
+  protected trackSplits(before: readonly Keys[], node: NodeId, { facts }: Frame): readonly Keys[] {
     let keys = before;
     for (const fact of facts) {
       const group = fact.type === 'SplitOff' ? this.groups[fact.region - 1] : undefined;
       if (fact.type !== 'SplitOff' || group === undefined) continue;
       const { region, setup } = group;
-      const isWaited = this.births.some((birth) => birth.group === group && birth.node === node);
-      if ((fact.isNew || this.isOwed(group, node)) && !isWaited) this.births.push({ group, node });
+      const isWaited = this.pendingStarts.some((birth) => birth.group === group && birth.node === node);
+      if ((fact.isNew || this.needsReplica(group, node)) && !isWaited) this.pendingStarts.push({ group, node });
       if (keys.some((each) => each.region === region)) continue;
       const { on = [] } = setup.regions[0] ?? {};
       keys = [...keys, { region, from: fact.key, on }].sort((a, b) => (a.from < b.from ? -1 : 1));
@@ -170,7 +170,7 @@ export class ManyGroups implements World {
   }
 
   /** It has got a snapshot instead of the split, so the new region has no member there yet. */
-  protected isOwed(group: Group, node: NodeId): boolean {
+  protected needsReplica(group: Group, node: NodeId): boolean {
     return !this.runs(group, node);
   }
 
@@ -178,17 +178,17 @@ export class ManyGroups implements World {
     return this.frame.regions?.[region - 1]?.nodes[node - 1]?.health === 'up';
   }
 
-  protected get isSomebodyDue(): boolean {
-    return this.births.length > 0;
+  protected get hasPendingStarts(): boolean {
+    return this.pendingStarts.length > 0;
   }
 
   /** A member that a split has made, on a node that runs. */
-  private birth(): Birth | undefined {
-    return this.births.find(({ node }) => this.groups.some((group) => this.runs(group, node)));
+  private nextStart(): PendingStart | undefined {
+    return this.pendingStarts.find(({ node }) => this.groups.some((group) => this.runs(group, node)));
   }
 
   /** Its members come where the split is applied, the one beside the old leader with the shortest timeout. */
-  private found(from: string, parent: Group, time: VirtualTime): number {
+  private createRegion(from: string, parent: Group, time: VirtualTime): number {
     const region = this.groups.length + 1;
     const own = this.frame.regions?.[parent.region - 1] ?? this.frame;
     const leader = leaderOf(own);
@@ -196,7 +196,7 @@ export class ManyGroups implements World {
     const firstTimeouts = own.nodes.map(({ id }) => (id === leader?.id ? 1 : 0));
     const setup = { ...this.setup, voters: own.nodes.length, firstTimeouts, regions: [{ from, on }] };
     const simulation = new GroupSimulation(setup, seedOfRegion(this.seed, region), this.options, { ...this.shared, isUnborn: true });
-    simulation.take(own, time);
+    simulation.inheritFaults(own, time);
     this.groups.push({ region, setup, simulation, upcoming: undefined });
     return region;
   }
@@ -230,18 +230,18 @@ export class ManyGroups implements World {
     }, undefined);
   }
 
-  private planOfBirth(): Plan | undefined {
-    const birth = this.birth();
+  private planOfStart(): Plan | undefined {
+    const birth = this.nextStart();
     if (birth === undefined) return undefined;
     const { group, node } = birth;
     const { time } = this.frame;
     const turns = () => {
-      this.births.splice(this.births.indexOf(birth), 1);
+      this.pendingStarts.splice(this.pendingStarts.indexOf(birth), 1);
       // What people have done to the node meanwhile.
       const there = this.groups.find((each) => this.runs(each, node));
       const { nodes = [] } = this.frame.regions?.[(there?.region ?? 1) - 1] ?? {};
-      group.simulation.take({ nodes: nodes.filter(({ id }) => id === node), links: [] }, time);
-      return [{ group, event: group.simulation.bear(node, time) }];
+      group.simulation.inheritFaults({ nodes: nodes.filter(({ id }) => id === node), links: [] }, time);
+      return [{ group, event: group.simulation.startReplica(node, time) }];
     };
     return { upcoming: { region: group.region, type: 'boot', node, time }, turns };
   }
@@ -262,14 +262,14 @@ export class ManyGroups implements World {
     assert(one !== undefined, 'there is a region');
     if (command.type === 'split') return [this.splitTurn(command, one, time)];
     if (hasScope(command, 'region') || hasScope(command, 'message')) return [this.turnOf(one, plain as Command, time)];
-    const members = 'node' in command ? this.groups.filter((group) => this.isThere(group, command.node)) : this.groups;
+    const members = 'node' in command ? this.groups.filter((group) => this.hasReplica(group, command.node)) : this.groups;
     // The next flush that the machine waits for fails, and stops it: it is one group's.
     const concerned = command.type === 'fail-flush' ? members.slice(0, 1) : members;
     return (concerned.length === 0 ? [one] : concerned).map((group) => this.turnOf(group, plain as Command, time));
   }
 
   /** It has had a member there, or was founded with one. */
-  protected isThere({ region, setup }: Group, node: NodeId): boolean {
+  protected hasReplica({ region, setup }: Group, node: NodeId): boolean {
     const isBorn = (this.frame.regions?.[region - 1]?.nodes[node - 1]?.incarnation ?? 0) > 0;
     return isMember(setup, node) && (isBorn || region <= this.setup.regions.length);
   }
@@ -278,7 +278,7 @@ export class ManyGroups implements World {
     const at = this.frame.keys?.findIndex(({ region }) => region === one.region) ?? -1;
     const [own, next] = this.frame.keys?.slice(at) ?? [];
     const isInside = at >= 0 && own !== undefined && own.from < key && (next === undefined || key < next.from);
-    const into = isInside && this.runs(one, node) && this.groups.length < LIMITS.regions ? this.found(key, one, time) : 0;
+    const into = isInside && this.runs(one, node) && this.groups.length < LIMITS.regions ? this.createRegion(key, one, time) : 0;
     return this.turnOf(one, { type: 'split', node, key, into }, time);
   }
 
@@ -296,7 +296,7 @@ export class ManyGroups implements World {
   }
 }
 
-function look(group: Group): void {
+function updateUpcoming(group: Group): void {
   const { region } = group;
   const next = group.simulation.peek();
   group.upcoming = next && { region, type: next.type, node: next.node, time: next.time };

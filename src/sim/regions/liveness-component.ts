@@ -70,7 +70,7 @@ export class LivenessComponent implements Component {
     this.nextRound += this.interval;
     const { nodes, regions } = host.frame();
     const running = nodes.filter(({ id }) => host.isRunning(id)).map(({ id }) => ({ id, epoch: this.epochOf(id) }));
-    const support = this.liveness.meet(running, nodes.length, (from, to) => this.isDelivered(from, to));
+    const support = this.liveness.runRound(running, nodes.length, (from, to) => this.isDelivered(from, to));
     this.wakeUps = host.groups.flatMap((group) =>
       running.flatMap(({ id: node }) => {
         const peer = this.expiredPeer(host.replica(group, node));

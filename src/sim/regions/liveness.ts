@@ -7,7 +7,7 @@ import type { NodeId } from '#raft';
 import { pairKey } from '../pair-key.ts';
 
 /** Rounds that support lasts. */
-const LASTS = 3;
+const SUPPORT_ROUNDS = 3;
 
 /** What can be seen of it in a frame. */
 export interface SupportView {
@@ -26,7 +26,7 @@ interface Support {
 }
 
 /** A node that takes part in a round; `epoch` is another one after each start. */
-interface Living {
+interface LiveNode {
   readonly id: NodeId;
   readonly epoch: number;
 }
@@ -37,7 +37,7 @@ export class Liveness {
   private readonly supports = new Map<number, Support>();
 
   /** `living`: who runs, ascending; `all`: how many nodes there are; `arrives`: what the link does to a message now. O(n²). */
-  meet(living: readonly Living[], all: number, arrives: (from: NodeId, to: NodeId) => boolean): SupportView {
+  runRound(living: readonly LiveNode[], all: number, arrives: (from: NodeId, to: NodeId) => boolean): SupportView {
     this.round += 1;
     const sent: NodeId[] = [];
     for (const { id: of, epoch } of living) {
@@ -60,16 +60,16 @@ export class Liveness {
       return;
     }
     const { round } = this;
-    this.supports.set(key, { epoch, granted: round, known: isKnown ? round : (before?.known ?? -LASTS) });
+    this.supports.set(key, { epoch, granted: round, known: isKnown ? round : (before?.known ?? -SUPPORT_ROUNDS) });
   }
 
   /** `by` supports `of`. */
   isGranted(by: NodeId, of: NodeId): boolean {
-    return this.round - (this.supports.get(pairKey(by, of))?.granted ?? -LASTS) < LASTS;
+    return this.round - (this.supports.get(pairKey(by, of))?.granted ?? -SUPPORT_ROUNDS) < SUPPORT_ROUNDS;
   }
 
   /** `of` knows that `by` supports it. */
   isKnown(by: NodeId, of: NodeId): boolean {
-    return this.round - (this.supports.get(pairKey(by, of))?.known ?? -LASTS) < LASTS;
+    return this.round - (this.supports.get(pairKey(by, of))?.known ?? -SUPPORT_ROUNDS) < SUPPORT_ROUNDS;
   }
 }

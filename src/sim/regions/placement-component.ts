@@ -13,12 +13,12 @@ import type { Component, ComponentHost, ComponentViews } from './component.ts';
 import type { Group, Plan, Turn } from './groups.ts';
 import { placementFindings } from './monitor-placement.ts';
 import { commandOf, reportOf } from './placement/hearing.ts';
-import { type Asked, Placement } from './placement/placement.ts';
+import { Placement, type StepRequest } from './placement/placement.ts';
 import { labRules, PD_RULES, type PlacementRules } from './placement/rules.ts';
 
 /** An operator step in flight from the driver to a region's leader. */
 interface PendingStep {
-  readonly asked: Asked;
+  readonly asked: StepRequest;
   readonly command: Command;
   readonly due: VirtualTime;
 }

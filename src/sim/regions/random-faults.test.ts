@@ -5,7 +5,7 @@ import type { Command } from '../command.ts';
 import type { NodeView } from '../frame.ts';
 import { unborn } from '../loop/machine.ts';
 import { DEFAULT_SETUP } from '../setup.ts';
-import { Borders, isBare } from './monitor-borders.ts';
+import { hasGap, KeyRangeMonitor } from './monitor-key-ranges.ts';
 import { placementFindings } from './monitor-placement.ts';
 import type { Operator } from './placement/operator.ts';
 import { labRules, type Scheduler } from './placement/rules.ts';
@@ -30,7 +30,7 @@ test.each<[what: string, before: NodeView, after: NodeView, others: readonly Reg
   ['an epoch that falls', knowing(INFO), knowing({ ...INFO, epoch: { members: 3, keys: 1 } }), [], ['epochs-ordered']],
   ['one epoch for two regions', knowing(INFO), knowing({ ...INFO, to: 'k' }), [], ['epochs-ordered']],
 ])('%s', (_what, before, after, others, broken) => {
-  const borders = new Borders();
+  const borders = new KeyRangeMonitor();
   borders.check(undefined, before, []);
   expect(borders.check(before, after, others).map(({ property }) => property)).toEqual(broken);
 });
@@ -63,11 +63,11 @@ test.each<[what: string, operators: readonly Operator[], command: Command, isFou
 test('keys that no region has are noticed, wherever they are', () => {
   const region = (from: string, to: string) => ({ ...INFO, from, to });
   expect([
-    isBare([region('', 'g'), region('g', '')]),
-    isBare([region('f', ''), region('', 'g')]),
-    isBare([region('a', '')]),
-    isBare([region('', 'g'), region('h', '')]),
-    isBare([region('', 'g')]),
-    isBare([]),
+    hasGap([region('', 'g'), region('g', '')]),
+    hasGap([region('f', ''), region('', 'g')]),
+    hasGap([region('a', '')]),
+    hasGap([region('', 'g'), region('h', '')]),
+    hasGap([region('', 'g')]),
+    hasGap([]),
   ]).toEqual([false, false, true, true, true, true]);
 });

@@ -40,15 +40,15 @@ export class SharedPipes implements Pipes {
   way: HeartbeatWay;
   private readonly newest = new Map<number, Sent>();
   /** Heartbeats that were put aside, and answers to them: each by the way they go. */
-  private readonly beats = { MsgHeartbeat: new Map<number, Sent>(), MsgHeartbeatResp: new Map<number, Sent>() };
+  private readonly heartbeatPackets = { MsgHeartbeat: new Map<number, Sent>(), MsgHeartbeatResp: new Map<number, Sent>() };
   /** Half a tick in CockroachDB, where a heartbeat is due every other tick. */
-  private readonly pause: VirtualTime;
+  private readonly collectInterval: VirtualTime;
   private readonly apart: boolean;
   private lastId = 0;
 
   constructor({ heartbeats, tick, heartbeatTick }: Pick<ClusterSetup, 'heartbeats' | 'tick' | 'heartbeatTick'>, apart: boolean) {
     this.way = heartbeats;
-    this.pause = Math.max(1, (tick * heartbeatTick) >> 2);
+    this.collectInterval = Math.max(1, (tick * heartbeatTick) >> 2);
     this.apart = apart;
   }
 
@@ -56,7 +56,8 @@ export class SharedPipes implements Pipes {
     if (this.apart) return undefined;
     const way = pairKey(from, to);
     const isBeat = type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp';
-    if (isBeat && (this.way === 'collected' || this.way === 'shared')) return this.collect(this.beats[type], way, now, { lost, due }, term);
+    if (isBeat && (this.way === 'collected' || this.way === 'shared'))
+      return this.collect(this.heartbeatPackets[type], way, now, { lost, due }, term);
     const before = this.newest.get(way);
     if (before?.sentAt === now && this.way !== 'alone') return before;
     const bundle = { id: this.nextId(), lost, due: reorder || lost ? due : Math.max(due, before?.due ?? 0), sentAt: now };
@@ -68,10 +69,10 @@ export class SharedPipes implements Pipes {
   private collect(all: Map<number, Sent>, way: number, now: VirtualTime, { lost, due }: Fate, term: Term): Bundle {
     const before = all.get(way);
     if (before?.leaves !== undefined && before.leaves > now) return before;
-    const leaves = now - (now % this.pause) + this.pause;
+    const leaves = now - (now % this.collectInterval) + this.collectInterval;
     const later = leaves - now;
     const bundle = { id: this.nextId(), lost, due: Math.max(due + later, before?.due ?? 0), leaves, sentAt: now };
-    const told = this.way === 'shared' && all === this.beats.MsgHeartbeatResp ? { ...bundle, term } : bundle;
+    const told = this.way === 'shared' && all === this.heartbeatPackets.MsgHeartbeatResp ? { ...bundle, term } : bundle;
     all.set(way, told);
     return told;
   }

@@ -57,10 +57,13 @@ export function withRecord(survivors: Survivors, content: RecordContent | undefi
     return log && { logs: new Map(survivors.logs).set(1, log) };
   }
   const logs = new Map(survivors.logs);
-  for (const { region, hardState, snapshot, entries, tenure } of content.parts) {
+  for (const { region, hardState, snapshot, entries, replicaRecord } of content.parts) {
     const log = logs.get(region) ?? EMPTY_LOG;
     const last = entries.reduce(append, snapshot === undefined ? log.last : undefined);
-    logs.set(region, tenure?.isGone ? EMPTY_LOG : { state: hardState ?? log.state, snapshot: snapshot?.metadata ?? log.snapshot, last });
+    logs.set(
+      region,
+      replicaRecord?.isGone ? EMPTY_LOG : { state: hardState ?? log.state, snapshot: snapshot?.metadata ?? log.snapshot, last },
+    );
   }
   return { logs };
 }

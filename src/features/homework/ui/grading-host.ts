@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
 import type { Source } from '#input';
 import { startTaskWorker } from '#page/start-task-worker.ts';
-import { Beside } from '#session';
+import { WorkerHandle } from '#session';
 import { useText } from '#ui/session-context.tsx';
 import type { MarkReply, MarkRequest, ReadReply, ReadRequest } from '../core/grading-protocol.ts';
 import type { Entry, Received, Versions, Worksheet } from '../core/index.ts';
@@ -36,7 +36,7 @@ export function readSources(sources: readonly Source[]): Promise<readonly Receiv
       if (runningReads.size === 0) useReading.setState(undefined, true);
       resolve(outcome);
     };
-    const worker = new Beside<ReadRequest, ReadReply>(startWorker, {
+    const worker = new WorkerHandle<ReadRequest, ReadReply>(startWorker, {
       patience: PATIENCE,
       heard: (reply) => {
         if (!runningReads.has(end)) return false;
@@ -83,7 +83,7 @@ export function useMarking(sheet: Worksheet | undefined, versions: Versions | un
     const waiting = received.filter((each) => !marks.has(each));
     if (sheet === undefined || versions === undefined || isStopped || waiting.length === 0) return undefined;
     let next = 0;
-    const worker = new Beside<MarkRequest, MarkReply>(startWorker, {
+    const worker = new WorkerHandle<MarkRequest, MarkReply>(startWorker, {
       patience: PATIENCE,
       heard: (entry) => {
         marks.set(waiting[next++] as Received, entry);

@@ -2,7 +2,7 @@
 
 import { useId } from 'react';
 import type { NodeId } from '#raft';
-import type { Ended, Frame, Operator, PlacementReach, PlacementRules, PlacementView, Scheduler } from '#sim';
+import type { EndedOperator, Frame, Operator, PlacementReach, PlacementRules, PlacementView, Scheduler } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { giveCommand } from '#ui/kit/run.ts';
@@ -129,7 +129,7 @@ function Under({ operator }: { readonly operator: Operator }) {
   );
 }
 
-function Past({ ended }: { readonly ended: readonly Ended[] }) {
+function Past({ ended }: { readonly ended: readonly EndedOperator[] }) {
   const { placement: words } = useWords(REGIONS_WORDS);
   return (
     <details>

@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { Frame, VirtualTime } from '#sim';
 import { together } from './together.ts';
-import { lately, type Traffic } from './traffic.ts';
+import { inLastSecond, type Traffic } from './traffic.ts';
 
 export interface Sync {
   /** When it ended, or will end. */
@@ -21,7 +21,7 @@ export interface Disk {
 }
 
 export function diskOf({ saved }: Traffic, frame: Frame, node: NodeId): Disk {
-  const done = lately(saved, frame, node).map(({ time, region }) => [time, region] as const);
+  const done = inLastSecond(saved, frame, node).map(({ time, region }) => [time, region] as const);
   const waiting = (frame.regions ?? []).flatMap(({ nodes }, at) => {
     const { flushDue = 0, health } = nodes[node - 1] ?? {};
     return flushDue > 0 && health === 'up' ? [[flushDue, at + 1] as const] : [];

@@ -6,14 +6,14 @@ import { type Command, type Frame, leaderOf, nodeOf } from '#sim';
 export const MOVE_STEPS = ['learner', 'snapshot', 'transfer', 'votes', 'joint', 'remove'] as const;
 type MoveStep = (typeof MOVE_STEPS)[number];
 
-interface Next {
+interface NextMoveStep {
   readonly step: MoveStep;
   /** Undefined: it happens by itself, or there is no leader to ask. */
   readonly command: Command | undefined;
 }
 
 /** Undefined: it has moved. */
-export function nextOfMove(own: Frame, from: NodeId, to: NodeId): Next | undefined {
+export function nextOfMove(own: Frame, from: NodeId, to: NodeId): NextMoveStep | undefined {
   const leader = leaderOf(own);
   if (leader === undefined) return { step: 'learner', command: undefined };
   const { voters, votersOutgoing, learners } = leader.conf;

@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import { type Flight, type Frame, type HeartbeatWay, lastAtMost } from '#sim';
 import { together } from './together.ts';
-import { lately, type Traffic } from './traffic.ts';
+import { inLastSecond, type Traffic } from './traffic.ts';
 
 export interface Bundle {
   readonly to: NodeId;
@@ -16,7 +16,7 @@ interface Count {
   readonly messages: number;
 }
 
-interface Sent extends Count {
+interface NodeTraffic extends Count {
   /** By the node that they go to, then in the order sent. */
   readonly onWay: readonly Bundle[];
 }
@@ -24,14 +24,14 @@ interface Sent extends Count {
 /** By all nodes, and how heartbeats travel now. */
 export function sentByAll({ sent, ways }: Traffic, frame: Frame, asSetUp: HeartbeatWay): Count & { readonly way: HeartbeatWay } {
   const last = lastAtMost(ways.length, (place) => ways[place]?.frame ?? 0, frame.number);
-  return { ...count(lately(sent, frame)), way: ways[last]?.way ?? asSetUp };
+  return { ...count(inLastSecond(sent, frame)), way: ways[last]?.way ?? asSetUp };
 }
 
 function count(sent: readonly { readonly bundle: number }[]): Count {
   return { packets: new Set(sent.map(({ bundle }) => bundle)).size, messages: sent.length };
 }
 
-export function sentBy({ sent }: Traffic, frame: Frame, node: NodeId): Sent {
+export function sentBy({ sent }: Traffic, frame: Frame, node: NodeId): NodeTraffic {
   const flying = (frame.regions ?? []).flatMap(({ flights }, at) =>
     flights.filter(({ message }) => message.from === node).map((flight) => ({ region: at + 1, flight })),
   );
@@ -40,6 +40,6 @@ export function sentBy({ sent }: Traffic, frame: Frame, node: NodeId): Sent {
   const sentAt = ({ messages: [first] }: Bundle) => first?.flight.sentAt ?? 0;
   return {
     onWay: onWay.sort((a, b) => a.to - b.to || sentAt(a) - sentAt(b)),
-    ...count(lately(sent, frame, node)),
+    ...count(inLastSecond(sent, frame, node)),
   };
 }

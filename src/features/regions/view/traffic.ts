@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import { type Frame, type FrameNumber, type HeartbeatWay, lastAtMost, stillTrue, type VirtualTime } from '#sim';
 
 /** A write that became durable, or a message that left. */
-interface Act {
+interface TrafficEvent {
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
   readonly node: NodeId;
@@ -17,8 +17,8 @@ interface Act {
 export interface Traffic {
   /** The last frame that is in it. */
   readonly last: Frame;
-  readonly saved: readonly Act[];
-  readonly sent: readonly Act[];
+  readonly saved: readonly TrafficEvent[];
+  readonly sent: readonly TrafficEvent[];
   /** How heartbeats travel from that frame on; none: as the cluster was set up. */
   readonly ways: readonly { readonly frame: FrameNumber; readonly way: HeartbeatWay }[];
 }
@@ -28,8 +28,8 @@ export function extendTraffic(traffic: Traffic | undefined, frameAt: (number: Fr
   const end = frameAt(head);
   const known = stillTrue(traffic, frameAt, end);
   if (known?.last === end) return known;
-  const saved = (known?.saved ?? []) as Act[];
-  const sent = (known?.sent ?? []) as Act[];
+  const saved = (known?.saved ?? []) as TrafficEvent[];
+  const sent = (known?.sent ?? []) as TrafficEvent[];
   const ways = (known?.ways ?? []) as Traffic['ways'][number][];
   for (let frame = (known?.last.number ?? 0) + 1; frame <= end.number; frame += 1) {
     const { regions = [], time, event: first, support } = frameAt(frame);
@@ -54,9 +54,9 @@ export function extendTraffic(traffic: Traffic | undefined, frameAt: (number: Fr
 const LOOKED_BACK = 1_000_000;
 
 /** What that node did in the last second before a frame; without one: all nodes. */
-export function lately(acts: readonly Act[], { number, time }: Frame, node?: NodeId): readonly Act[] {
-  const end = lastAtMost(acts.length, (place) => (acts[place] as Act).frame, number);
-  const before = lastAtMost(end + 1, (place) => (acts[place] as Act).time, time - LOOKED_BACK);
+export function inLastSecond(acts: readonly TrafficEvent[], { number, time }: Frame, node?: NodeId): readonly TrafficEvent[] {
+  const end = lastAtMost(acts.length, (place) => (acts[place] as TrafficEvent).frame, number);
+  const before = lastAtMost(end + 1, (place) => (acts[place] as TrafficEvent).time, time - LOOKED_BACK);
   const all = acts.slice(before + 1, end + 1);
   return node === undefined ? all : all.filter((act) => act.node === node);
 }

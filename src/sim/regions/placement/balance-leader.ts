@@ -1,10 +1,20 @@
 /** Nodes lead about as many regions each (PD's balance-leader-scheduler, by count). */
 import type { NodeId } from '#raft';
-import { amount, byAmount, byAmountDown, isCalm, isConnected, isTarget, isTooFar, type Known, leaders } from './known.ts';
-import type { Answer } from './operator.ts';
+import {
+  amount,
+  byAmount,
+  byAmountDown,
+  isConnected,
+  isSchedulable,
+  isTarget,
+  leaders,
+  type PlacementState,
+  shouldBalance,
+} from './known.ts';
+import type { SchedulerDecision } from './operator.ts';
 
 /** In turn: away from the fullest node, towards the emptiest, away from the next one, and so on. */
-export function balanceLeader(known: Known): Answer {
+export function balanceLeader(known: PlacementState): SchedulerDecision {
   const amounts = leaders(known);
   const { leaderTolerance: tolerance } = known.rules;
   const nodes = known.machines.map(({ node }) => node).filter((node) => isConnected(known, node));
@@ -13,11 +23,11 @@ export function balanceLeader(known: Known): Answer {
   const difference = (from: NodeId, to: NodeId) => {
     return { from, to, high: amount(amounts.has, from), low: amount(amounts.has, to), tolerated: 2 * tolerance };
   };
-  const regions = known.regions.filter((region) => isCalm(known, region));
-  const move = (from: readonly NodeId[], to: readonly NodeId[]): Answer | undefined => {
+  const regions = known.regions.filter((region) => isSchedulable(known, region));
+  const move = (from: readonly NodeId[], to: readonly NodeId[]): SchedulerDecision | undefined => {
     for (const source of from)
       for (const target of to) {
-        if (source === target || !isTooFar(amounts, source, target, tolerance)) continue;
+        if (source === target || !shouldBalance(amounts, source, target, tolerance)) continue;
         const region = regions.find(
           ({ leader, conf, pending }) => leader === source && conf.voters.includes(target) && !pending.includes(target),
         );
@@ -34,6 +44,6 @@ export function balanceLeader(known: Known): Answer {
   const [fullest] = full;
   const emptiest = empty.find((node) => node !== fullest);
   if (fullest === undefined || emptiest === undefined) return { refusal: { type: 'nothing' } };
-  if (isTooFar(amounts, fullest, emptiest, tolerance)) return { refusal: { type: 'no-region', from: fullest, to: emptiest } };
+  if (shouldBalance(amounts, fullest, emptiest, tolerance)) return { refusal: { type: 'no-region', from: fullest, to: emptiest } };
   return { refusal: { type: 'tolerated', of: 'leaders', ...difference(fullest, emptiest) } };
 }

@@ -5,22 +5,22 @@ import {
   byAmount,
   byAmountDown,
   isAsSafe,
-  isCalm,
   isConnected,
   isMember,
+  isSchedulable,
   isTarget,
-  isTooFar,
-  type Known,
   mayMove,
+  type PlacementState,
+  shouldBalance,
   sizes,
 } from './known.ts';
-import type { Answer } from './operator.ts';
+import type { SchedulerDecision } from './operator.ts';
 import type { KnownRegion } from './reports.ts';
 
 /** What is under way counts that often (PD's `influenceAmp`). */
 const WEIGHT = 5;
 
-export function balanceRegion(known: Known): Answer {
+export function balanceRegion(known: PlacementState): SchedulerDecision {
   const amounts = sizes(known);
   const tolerance = toleranceIn(known);
   const nodes = known.machines.map(({ node }) => node).filter((node) => isConnected(known, node));
@@ -29,13 +29,17 @@ export function balanceRegion(known: Known): Answer {
   const difference = (from: NodeId, to: NodeId) => {
     return { from, to, high: amount(amounts.has, from), low: amount(amounts.has, to), tolerated: 2 * tolerance };
   };
-  const regions = known.regions.filter((region) => isCalm(known, region) && region.hot === 0);
+  const regions = known.regions.filter((region) => isSchedulable(known, region) && region.hot === 0);
   for (const source of full) {
     // Members that are behind first, then followers, then leaders.
     const here = regions.filter(({ conf }) => conf.voters.includes(source)).sort((a, b) => costOf(a, source) - costOf(b, source));
     for (const region of here)
       for (const target of empty) {
-        if (isMember(region, target) || !isTooFar(amounts, source, target, tolerance, WEIGHT) || !isAsSafe(known, region, source, target))
+        if (
+          isMember(region, target) ||
+          !shouldBalance(amounts, source, target, tolerance, WEIGHT) ||
+          !isAsSafe(known, region, source, target)
+        )
           continue;
         if (!mayMove(known, target, true)) return { refusal: { type: 'per-node', node: target, most: known.rules.perNode } };
         if (!mayMove(known, source, false)) return { refusal: { type: 'per-node', node: source, most: known.rules.perNode } };
@@ -46,12 +50,12 @@ export function balanceRegion(known: Known): Answer {
   const [fullest] = full;
   const emptiest = empty.find((node) => node !== fullest);
   if (fullest === undefined || emptiest === undefined) return { refusal: { type: 'nothing' } };
-  if (isTooFar(amounts, fullest, emptiest, tolerance, WEIGHT)) return { refusal: { type: 'no-region', from: fullest, to: emptiest } };
+  if (shouldBalance(amounts, fullest, emptiest, tolerance, WEIGHT)) return { refusal: { type: 'no-region', from: fullest, to: emptiest } };
   return { refusal: { type: 'tolerated', of: 'sizes', ...difference(fullest, emptiest) } };
 }
 
 /** An average region, or half a per cent of what is on the node with the most of them. */
-function toleranceIn({ regions, machines, rules }: Known): number {
+function toleranceIn({ regions, machines, rules }: PlacementState): number {
   const average = regions.reduce((sum, { size }) => sum + size, 0) / Math.max(1, regions.length);
   const counts = machines.map(({ node }) => regions.filter((region) => isMember(region, node)).length);
   return Math.floor(average * Math.max(rules.regionTolerance, rules.regionShare * Math.max(0, ...counts)));

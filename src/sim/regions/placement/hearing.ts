@@ -4,7 +4,7 @@ import type { Command } from '../../command.ts';
 import type { Frame, NodeView } from '../../frame.ts';
 import { entryAt } from '../../log-view.ts';
 import { leaderOf } from '../../role.ts';
-import type { Asked } from './placement.ts';
+import type { StepRequest } from './placement.ts';
 import type { RegionReport } from './reports.ts';
 
 /** `since`: the entries up to there have been counted before. Undefined: nobody leads, or who does is frozen or has no snapshot yet. */
@@ -30,7 +30,7 @@ function writesIn({ log, applied }: NodeView, since: Index): number {
   return writes;
 }
 
-export function commandOf({ leader: node, goal, step }: Asked): Command | undefined {
+export function commandOf({ leader: node, goal, step }: StepRequest): Command | undefined {
   const change = (changes: readonly ConfChangeSingle[], transition: ConfChangeTransition = 'ConfChangeTransitionAuto') =>
     ({ type: 'conf-change', node, changes, transition, v1: false }) as const;
   const one = (type: ConfChangeSingle['type'], nodeId: NodeId): ConfChangeSingle => ({ type, nodeId });

@@ -3,11 +3,11 @@
  * snapshot.
  */
 import type { NodeId } from '#raft';
-import { isAsSafe, isCalm, isMember, isTarget, type Known, mayMove } from './known.ts';
-import type { Answer } from './operator.ts';
+import { isAsSafe, isMember, isSchedulable, isTarget, mayMove, type PlacementState } from './known.ts';
+import type { SchedulerDecision } from './operator.ts';
 import type { KnownRegion } from './reports.ts';
 
-export function hotRegion(known: Known): Answer {
+export function hotRegion(known: PlacementState): SchedulerDecision {
   const { hotReports: after, hotRatio } = known.rules;
   const hot = known.regions.filter((region) => region.hot > 0).sort((a, b) => b.written - a.written);
   const [hottest] = hot;
@@ -15,7 +15,7 @@ export function hotRegion(known: Known): Answer {
   const load = (node: NodeId) => known.regions.reduce((sum, { leader, written }) => sum + (leader === node ? written : 0), 0);
   const targets = known.machines.map(({ node }) => node).filter((node) => isTarget(known, node));
   const mean = targets.reduce((sum, node) => sum + load(node), 0) / Math.max(1, targets.length);
-  const ripe = hot.filter((region) => region.hot >= after && isCalm(known, region));
+  const ripe = hot.filter((region) => region.hot >= after && isSchedulable(known, region));
   const busy = ripe.filter(({ leader }) => load(leader) > mean * hotRatio);
   for (const { info, leader, written, conf } of busy) {
     const idle = conf.voters
@@ -34,7 +34,7 @@ export function hotRegion(known: Known): Answer {
 }
 
 /** From a node whose members are written to much, to one whose are not. */
-function moveMember(known: Known, ripe: readonly KnownRegion[], targets: readonly NodeId[]): Answer | undefined {
+function moveMember(known: PlacementState, ripe: readonly KnownRegion[], targets: readonly NodeId[]): SchedulerDecision | undefined {
   const load = (node: NodeId) => known.regions.reduce((sum, region) => sum + (isMember(region, node) ? region.written : 0), 0);
   const mean = targets.reduce((sum, node) => sum + load(node), 0) / Math.max(1, targets.length);
   const { hotRatio } = known.rules;

@@ -6,13 +6,13 @@ import type { KnownMachine, KnownRegion } from './reports.ts';
 import type { PlacementRules } from './rules.ts';
 
 /** A member that a node got or lost. */
-export interface Moved {
+export interface ReplicaMove {
   readonly node: NodeId;
   readonly at: VirtualTime;
   readonly isAdded: boolean;
 }
 
-export interface Known {
+export interface PlacementState {
   readonly now: VirtualTime;
   readonly rules: PlacementRules;
   /** Ascending by their first key. */
@@ -21,29 +21,29 @@ export interface Known {
   readonly machines: readonly KnownMachine[];
   readonly operators: readonly Operator[];
   /** In the last `rules.within`. */
-  readonly moved: readonly Moved[];
+  readonly moved: readonly ReplicaMove[];
 }
 
-export function silence({ machines, now }: Known, node: NodeId): VirtualTime {
+export function silence({ machines, now }: PlacementState, node: NodeId): VirtualTime {
   return now - (machines.find((machine) => machine.node === node)?.heard ?? now);
 }
 
 /** It is heard, so it may lead. */
-export function isConnected(known: Known, node: NodeId): boolean {
+export function isConnected(known: PlacementState, node: NodeId): boolean {
   return silence(known, node) < known.rules.disconnected && known.machines.some((machine) => machine.node === node);
 }
 
-export function hasMajority(known: Known, voters: readonly NodeId[]): boolean {
+export function hasMajority(known: PlacementState, voters: readonly NodeId[]): boolean {
   return 2 * voters.filter((node) => isConnected(known, node)).length > voters.length;
 }
 
 /** It may get members and leaders. */
-export function isTarget(known: Known, node: NodeId): boolean {
+export function isTarget(known: PlacementState, node: NodeId): boolean {
   return isConnected(known, node) && known.machines.every((machine) => machine.node !== node || !machine.isLeaving);
 }
 
 /** Somebody leads it, and says so. */
-export function isLed({ now, rules }: Known, { heard }: KnownRegion): boolean {
+export function hasLeader({ now, rules }: PlacementState, { heard }: KnownRegion): boolean {
   return now - heard < rules.disconnected;
 }
 
@@ -52,10 +52,10 @@ export function isMember({ conf: { voters, votersOutgoing, learners } }: KnownRe
 }
 
 /** Nothing moves there and nothing is to be repaired, so a scheduler may take it. */
-export function isCalm(known: Known, region: KnownRegion): boolean {
+export function isSchedulable(known: PlacementState, region: KnownRegion): boolean {
   const { voters, votersOutgoing, learners } = region.conf;
   return (
-    isLed(known, region) &&
+    hasLeader(known, region) &&
     votersOutgoing.length + learners.length === 0 &&
     voters.length === known.rules.members &&
     voters.every((node) => isConnected(known, node)) &&
@@ -64,18 +64,18 @@ export function isCalm(known: Known, region: KnownRegion): boolean {
 }
 
 /** How many of the others are in another zone, so that one failure takes neither with the other (PD's DistinctScore). */
-export function apart({ rules: { zones } }: Known, node: NodeId, others: readonly NodeId[]): number {
+export function distinctScore({ rules: { zones } }: PlacementState, node: NodeId, others: readonly NodeId[]): number {
   const zone = zones[node - 1] ?? 0;
   return others.filter((other) => other !== node && zone > 0 && (zones[other - 1] ?? 0) > 0 && zones[other - 1] !== zone).length;
 }
 
 /** A member there in place of one here leaves the region as well spread over zones as it is, or better. */
-export function isAsSafe(known: Known, { conf: { voters } }: KnownRegion, from: NodeId, to: NodeId): boolean {
+export function isAsSafe(known: PlacementState, { conf: { voters } }: KnownRegion, from: NodeId, to: NodeId): boolean {
   const others = voters.filter((node) => node !== from);
-  return apart(known, to, others) >= apart(known, from, others);
+  return distinctScore(known, to, others) >= distinctScore(known, from, others);
 }
 
-export function mayMove(known: Known, node: NodeId, isAdded: boolean): boolean {
+export function mayMove(known: PlacementState, node: NodeId, isAdded: boolean): boolean {
   return known.moved.filter((each) => each.node === node && each.isAdded === isAdded).length < known.rules.perNode;
 }
 
@@ -91,7 +91,7 @@ function add(to: Map<NodeId, number>, node: NodeId | undefined, more: number): v
   if (node !== undefined) to.set(node, amount(to, node) + more);
 }
 
-export function leaders({ regions, operators }: Known): Amounts {
+export function leaders({ regions, operators }: PlacementState): Amounts {
   const has = new Map<NodeId, number>();
   const coming = new Map<NodeId, number>();
   for (const { leader, info } of regions) {
@@ -104,7 +104,7 @@ export function leaders({ regions, operators }: Known): Amounts {
   return { has, coming };
 }
 
-export function sizes({ regions, operators }: Known): Amounts {
+export function sizes({ regions, operators }: PlacementState): Amounts {
   const has = new Map<NodeId, number>();
   const coming = new Map<NodeId, number>();
   for (const region of regions) {
@@ -121,7 +121,7 @@ export function sizes({ regions, operators }: Known): Amounts {
  * From one node to another, as PD's `shouldBalance` asks it: what is under way counts against both, `weight` times, so that two operators do not mend the
  * same difference.
  */
-export function isTooFar({ has, coming }: Amounts, from: NodeId, to: NodeId, tolerance: number, weight = 1): boolean {
+export function shouldBalance({ has, coming }: Amounts, from: NodeId, to: NodeId, tolerance: number, weight = 1): boolean {
   const source = amount(has, from) - weight * Math.abs(amount(coming, from)) - tolerance;
   const target = amount(has, to) + weight * Math.abs(amount(coming, to)) + tolerance;
   return source > target;

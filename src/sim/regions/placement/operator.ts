@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../../command.ts';
 import type { Scheduler } from './rules.ts';
-import type { Goal, Step, StepName } from './steps.ts';
+import type { OperatorGoal, OperatorStep, StepName } from './steps.ts';
 
 /** A difference between two nodes that is too large, or is not. `tolerated`: how large it may be. */
 interface Difference {
@@ -13,7 +13,7 @@ interface Difference {
   readonly tolerated: number;
 }
 
-export type Reason =
+export type OperatorReason =
   | { readonly type: 'silent'; readonly node: NodeId; readonly silent: VirtualTime }
   | { readonly type: 'leaving'; readonly node: NodeId }
   | { readonly type: 'too-few'; readonly members: number; readonly wanted: number }
@@ -28,7 +28,7 @@ export type Reason =
   | ({ readonly type: 'load' | 'member-load' } & Omit<Difference, 'tolerated'> & { readonly mean: number });
 
 /** The first check that says no. */
-export type Refusal =
+export type SchedulerRefusal =
   /** There is nothing to repair, or nothing that is written to much. */
   | { readonly type: 'nothing' }
   | { readonly type: 'not-yet'; readonly node: NodeId; readonly silent: VirtualTime; readonly after: VirtualTime }
@@ -47,8 +47,8 @@ export type Refusal =
 export interface Proposal {
   readonly region: number;
   readonly by: Scheduler;
-  readonly goal: Goal;
-  readonly reason: Reason;
+  readonly goal: OperatorGoal;
+  readonly reason: OperatorReason;
 }
 
 export interface Operator extends Proposal {
@@ -57,19 +57,19 @@ export interface Operator extends Proposal {
   /** All of them, in their order. */
   readonly steps: readonly StepName[];
   /** The next one; undefined: there is none. */
-  readonly step: Step | undefined;
+  readonly step: OperatorStep | undefined;
   /** When this step became the next one, and when it was asked for last; 0 = never. */
   readonly since: VirtualTime;
   readonly asked: VirtualTime;
 }
 
 /** `changed`: somebody else has changed the members of the region. */
-export type Outcome = 'done' | 'timeout' | 'changed' | 'node-down';
+export type OperatorOutcome = 'done' | 'timeout' | 'changed' | 'node-down';
 
-export interface Ended {
+export interface EndedOperator {
   readonly operator: Operator;
-  readonly outcome: Outcome;
+  readonly outcome: OperatorOutcome;
   readonly at: VirtualTime;
 }
 
-export type Answer = { readonly proposal: Proposal } | { readonly refusal: Refusal };
+export type SchedulerDecision = { readonly proposal: Proposal } | { readonly refusal: SchedulerRefusal };

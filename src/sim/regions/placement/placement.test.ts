@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Cluster, NOW, placementOf, reported } from './placement.testkit.ts';
 import type { RegionReport } from './reports.ts';
 import { PD_RULES, type Scheduler } from './rules.ts';
-import type { Goal } from './steps.ts';
+import type { OperatorGoal } from './steps.ts';
 
 const MINUTE = 60_000_000;
 /** Only this scheduler may do something, one thing at a time. */
@@ -13,7 +13,7 @@ const only = (by: Scheduler) => {
 };
 
 /** What it proposes first; or why not. */
-function answer(by: Scheduler, cluster: Cluster): Goal | string | undefined {
+function answer(by: Scheduler, cluster: Cluster): OperatorGoal | string | undefined {
   const placement = placementOf({ ...cluster, rules: { ...only(by), ...cluster.rules } });
   placement.decide(NOW);
   return placement.operators[0]?.goal ?? placement.refusals[by]?.type;
@@ -24,7 +24,7 @@ const R1 = [reported(1, [4, 1, 2, 3])];
 // A region of four members, as PD's tests have it.
 const four = { members: 4, leaderTolerance: 2 };
 
-test.each<[what: string, leads: readonly number[], expected: Goal | string, more?: Partial<Cluster>]>([
+test.each<[what: string, leads: readonly number[], expected: OperatorGoal | string, more?: Partial<Cluster>]>([
   ['TestBalanceLimit: within the tolerance', [7, 8, 9, 9], 'tolerated'],
   ['TestBalanceLimit: beyond it', [7, 8, 9, 15], { lead: 1 }],
   ['TestBalanceLeaderTolerantRatio: 14 and 10', [10, 10, 10, 13], 'tolerated'],
@@ -39,7 +39,7 @@ test.each<[what: string, leads: readonly number[], expected: Goal | string, more
   expect(answer('balance-leader', { nodes: FOUR, leads, regions: R1, rules: four, ...more })).toEqual(expected);
 });
 
-test.each<[what: string, leads: readonly number[], regions: readonly RegionReport[], expected: Goal | string]>([
+test.each<[what: string, leads: readonly number[], regions: readonly RegionReport[], expected: OperatorGoal | string]>([
   ['out of the fullest', [1, 2, 2, 15], [reported(1, [4, 2, 3]), reported(2, [3, 1, 2])], { lead: 2 }],
   ['into the emptiest, where the fullest cannot give', [1, 14, 14, 15], [reported(1, [4, 2, 3]), reported(2, [3, 1, 2])], { lead: 1 }],
   ['between others', [0, 2, 14, 16], [reported(1, [3, 2, 4]), reported(2, [1, 2, 3])], { lead: 2 }],
@@ -62,7 +62,7 @@ test('balance-leader stops inside its tolerance, and counts what is under way (T
 const spread = (count: number, more: Partial<RegionReport> = {}) =>
   Array.from({ length: count }, (_, at) => reported(at + 1, [1, 2, 3], { size: 96, ...more }));
 
-test.each<[what: string, regions: readonly RegionReport[], expected: Goal | string, more?: Partial<Cluster>]>([
+test.each<[what: string, regions: readonly RegionReport[], expected: OperatorGoal | string, more?: Partial<Cluster>]>([
   ['no other node (TestBalanceRegionReplicas3)', spread(16), 'tolerated', { nodes: [1, 2, 3] }],
   ['a new node gets a member', spread(16), { add: 4, remove: 1 }],
   ['the difference is two regions', spread(2), 'tolerated'],
@@ -87,7 +87,7 @@ const conf = (voters: readonly number[], learners: readonly number[] = [], voter
   conf: { voters, learners, votersOutgoing },
 });
 
-test.each<[what: string, region: RegionReport, expected: Goal | string, more?: Partial<Cluster>]>([
+test.each<[what: string, region: RegionReport, expected: OperatorGoal | string, more?: Partial<Cluster>]>([
   ['all is well', reported(1, [1, 2, 3]), 'nothing'],
   ['too few members go to the emptiest node (TestBasic)', reported(1, [1, 2]), { add: 4 }, { leads: [4, 3, 2, 1] }],
   ['or to the next one, if that is silent', reported(1, [1, 2]), { add: 3 }, { leads: [4, 3, 2, 1], silent: { 4: MINUTE } }],
@@ -106,7 +106,7 @@ test.each<[what: string, region: RegionReport, expected: Goal | string, more?: P
 /** Nodes 1 and 2 are in one zone, 3 and 4 in one each; 5 has none. */
 const ZONES = { rules: { ...only('repair'), zones: [1, 1, 2, 3] }, nodes: [...FOUR, 5] };
 
-test.each<[what: string, region: RegionReport, expected: Goal | string, more?: Partial<Cluster>]>([
+test.each<[what: string, region: RegionReport, expected: OperatorGoal | string, more?: Partial<Cluster>]>([
   ['each member has a zone of its own', reported(1, [1, 3, 4]), 'nothing'],
   ['two share a zone, and another is free (move to better location)', reported(1, [1, 2, 3]), { add: 4, remove: 1 }],
   ['the fuller one goes', reported(1, [1, 2, 3]), { add: 4, remove: 2 }, { leads: [0, 3] }],
@@ -144,7 +144,7 @@ test('repair: a node gets fifteen members a minute, and no more', () => {
 
 const hot = (region: number, on: readonly number[], written: number) => reported(region, on, { written });
 
-test.each<[what: string, regions: readonly RegionReport[], reports: number, expected: Goal | string]>([
+test.each<[what: string, regions: readonly RegionReport[], reports: number, expected: OperatorGoal | string]>([
   ['nothing is written', [hot(1, [1, 2, 3], 0)], 3, 'nothing'],
   ['not for long', [hot(1, [1, 2, 3], 9_000), hot(2, [1, 2, 3], 9_000)], 2, 'not-hot-yet'],
   ['two regions of one leader', [hot(1, [1, 2, 3], 9_000), hot(2, [1, 2, 3], 8_000)], 3, { lead: 2 }],

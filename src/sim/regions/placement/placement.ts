@@ -7,14 +7,14 @@ import type { VirtualTime } from '../../command.ts';
 import { balanceLeader } from './balance-leader.ts';
 import { balanceRegion } from './balance-region.ts';
 import { hotRegion } from './hot-region.ts';
-import { hasMajority, isLed, isTarget, type Known, type Moved, silence } from './known.ts';
-import type { Answer, Ended, Operator, Outcome, Proposal, Refusal } from './operator.ts';
+import { hasLeader, hasMajority, isTarget, type PlacementState, type ReplicaMove, silence } from './known.ts';
+import type { EndedOperator, Operator, OperatorOutcome, Proposal, SchedulerDecision, SchedulerRefusal } from './operator.ts';
 import { repair } from './repair.ts';
 import { type KnownMachine, type KnownRegion, type RegionReport, staleBy } from './reports.ts';
 import { type PlacementRules, SCHEDULERS, type Scheduler } from './rules.ts';
-import { changesBy, nextStep, type Step, stepsOf, votersAfter } from './steps.ts';
+import { changesBy, nextStep, type OperatorStep, stepsOf, votersAfter } from './steps.ts';
 
-const DECIDE: Readonly<Record<Scheduler, (known: Known) => Answer>> = {
+const DECIDE: Readonly<Record<Scheduler, (known: PlacementState) => SchedulerDecision>> = {
   repair,
   'balance-leader': balanceLeader,
   'balance-region': balanceRegion,
@@ -22,11 +22,11 @@ const DECIDE: Readonly<Record<Scheduler, (known: Known) => Answer>> = {
 };
 
 /** A step for the leader of a region. It is only for the region as it was reported. */
-export interface Asked {
+export interface StepRequest {
   readonly region: number;
   readonly leader: NodeId;
   readonly goal: Operator['goal'];
-  readonly step: Step;
+  readonly step: OperatorStep;
   readonly epoch: RegionReport['info']['epoch'];
 }
 
@@ -34,11 +34,11 @@ export interface Asked {
 const REMEMBERED = 8;
 
 export class Placement {
-  private known: Known;
+  private known: PlacementState;
   /** Newest last. */
-  ended: readonly Ended[] = [];
+  ended: readonly EndedOperator[] = [];
   /** Why each scheduler does nothing more now. */
-  refusals: Readonly<Partial<Record<Scheduler, Refusal>>> = {};
+  refusals: Readonly<Partial<Record<Scheduler, SchedulerRefusal>>> = {};
 
   constructor(rules: PlacementRules) {
     this.known = { now: 0, rules, regions: [], machines: [], operators: [], moved: [] };
@@ -79,7 +79,7 @@ export class Placement {
   }
 
   /** Looks at every operator, lets the schedulers propose new ones, and says what leaders are to be asked now. */
-  decide(now: VirtualTime): readonly Asked[] {
+  decide(now: VirtualTime): readonly StepRequest[] {
     const moved = this.known.moved.filter(({ at }) => now - at < this.known.rules.within);
     this.known = { ...this.known, now, moved };
     for (const operator of this.known.operators) this.follow(operator);
@@ -88,7 +88,7 @@ export class Placement {
   }
 
   /** Up to its limit; gives why there is no other. */
-  private schedule(by: Scheduler): Refusal {
+  private schedule(by: Scheduler): SchedulerRefusal {
     const most = this.known.rules.most[by];
     for (;;) {
       if (this.known.operators.filter((operator) => operator.by === by).length >= most) return { type: 'operators', most };
@@ -102,11 +102,11 @@ export class Placement {
     const { now, moved, operators } = this.known;
     const { add, remove } = proposal.goal;
     const epoch = this.regionOf(proposal)?.info.epoch.members ?? 0;
-    const more: readonly Moved[] = [
+    const more: readonly ReplicaMove[] = [
       ...(add === undefined ? [] : [{ node: add, at: now, isAdded: true }]),
       ...(remove === undefined ? [] : [{ node: remove, at: now, isAdded: false }]),
     ];
-    const operator = this.stepped({ ...proposal, epoch, steps: [], step: undefined, since: now, asked: 0 });
+    const operator = this.withNextStep({ ...proposal, epoch, steps: [], step: undefined, since: now, asked: 0 });
     this.known = { ...this.known, moved: [...moved, ...more], operators: [...operators, operator] };
   }
 
@@ -114,7 +114,7 @@ export class Placement {
     return this.known.regions.find(({ info }) => info.region === region);
   }
 
-  private stepped(operator: Operator): Operator {
+  private withNextStep(operator: Operator): Operator {
     const region = this.regionOf(operator);
     const step = region && nextStep(region, operator.goal, (node) => isTarget(this.known, node));
     if (step?.name === operator.step?.name && step?.node === operator.step?.node) return operator;
@@ -125,7 +125,7 @@ export class Placement {
   }
 
   private follow(before: Operator): void {
-    const operator = this.stepped(before);
+    const operator = this.withNextStep(before);
     const outcome = this.outcomeOf(operator);
     const others = this.known.operators;
     if (outcome !== undefined) this.ended = [...this.ended, { operator, outcome, at: this.known.now }].slice(-REMEMBERED);
@@ -133,7 +133,7 @@ export class Placement {
     this.known = { ...this.known, operators };
   }
 
-  private outcomeOf(operator: Operator): Outcome | undefined {
+  private outcomeOf(operator: Operator): OperatorOutcome | undefined {
     const { now, rules } = this.known;
     const { goal, step, since, epoch } = operator;
     const region = this.regionOf(operator);
@@ -145,11 +145,11 @@ export class Placement {
   }
 
   /** A snapshot comes by itself; where nobody leads nobody can be asked; and no step may leave a region without a majority that is heard. */
-  private ask(operator: Operator): readonly Asked[] {
+  private ask(operator: Operator): readonly StepRequest[] {
     const { now, rules } = this.known;
     const { step, asked, goal } = operator;
     const region = this.regionOf(operator);
-    if (region === undefined || step === undefined || step.name === 'snapshot' || !isLed(this.known, region)) return [];
+    if (region === undefined || step === undefined || step.name === 'snapshot' || !hasLeader(this.known, region)) return [];
     if ((step.name === 'transfer' && step.node === 0) || (asked > 0 && now - asked < rules.repeat)) return [];
     if (!hasMajority(this.known, votersAfter(region, step, goal))) return [];
     this.known = { ...this.known, operators: this.known.operators.map((each) => (each === operator ? { ...each, asked: now } : each)) };

@@ -1,24 +1,37 @@
 /** Regions get back the members that they have lost (PD's replica checker, its joint-state checker and its learner checker), region by region. */
 import type { NodeId } from '#raft';
-import { apart, byAmount, byAmountDown, isLed, isMember, isTarget, type Known, mayMove, silence, sizes } from './known.ts';
-import type { Answer, Reason, Refusal } from './operator.ts';
+import {
+  byAmount,
+  byAmountDown,
+  distinctScore,
+  hasLeader,
+  isMember,
+  isTarget,
+  mayMove,
+  type PlacementState,
+  silence,
+  sizes,
+} from './known.ts';
+import type { OperatorReason, SchedulerDecision, SchedulerRefusal } from './operator.ts';
 import type { KnownRegion } from './reports.ts';
-import type { Goal } from './steps.ts';
+import type { OperatorGoal } from './steps.ts';
 
-const NOTHING: Answer = { refusal: { type: 'nothing' } };
+const NOTHING: SchedulerDecision = { refusal: { type: 'nothing' } };
 
 /** The first region that needs it and can have it; else what stands in the way of the first that cannot. */
-export function repair(known: Known): Answer {
+export function repair(known: PlacementState): SchedulerDecision {
   const free = known.regions.filter(({ info }) => known.operators.every(({ region }) => region !== info.region));
   const answers = free.map((region) => repairOf(known, region));
   return answers.find((answer) => 'proposal' in answer) ?? answers.find((answer) => answer !== NOTHING) ?? NOTHING;
 }
 
-function repairOf(known: Known, region: KnownRegion): Answer {
+function repairOf(known: PlacementState, region: KnownRegion): SchedulerDecision {
   const { voters, votersOutgoing, learners } = region.conf;
   const { members: wanted, down } = known.rules;
-  const propose = (goal: Goal, reason: Reason): Answer => ({ proposal: { region: region.info.region, by: 'repair', goal, reason } });
-  if (!isLed(known, region)) return { refusal: { type: 'no-leader', region: region.info.region } };
+  const propose = (goal: OperatorGoal, reason: OperatorReason): SchedulerDecision => ({
+    proposal: { region: region.info.region, by: 'repair', goal, reason },
+  });
+  if (!hasLeader(known, region)) return { refusal: { type: 'no-leader', region: region.info.region } };
   if (votersOutgoing.length > 0) return propose({}, { type: 'left-over', node: 0 });
   const silent = voters.find((node) => silence(known, node) >= down);
   const leaving = voters.find((node) => known.machines.some((machine) => machine.node === node && machine.isLeaving));
@@ -27,7 +40,7 @@ function repairOf(known: Known, region: KnownRegion): Answer {
     return propose(isTarget(known, learner) ? { add: learner } : { remove: learner }, { type: 'left-over', node: learner });
   const lost = silent ?? leaving;
   if (lost !== undefined) {
-    const reason: Reason =
+    const reason: OperatorReason =
       silent === undefined ? { type: 'leaving', node: lost } : { type: 'silent', node: lost, silent: silence(known, lost) };
     if (voters.length > wanted) return propose({ remove: lost }, reason);
     if (!mayMove(known, lost, false)) return { refusal: { type: 'per-node', node: lost, most: known.rules.perNode } };
@@ -52,29 +65,29 @@ function repairOf(known: Known, region: KnownRegion): Answer {
 }
 
 /** First who shares its zone with the most others; of equals the fullest. */
-function byApart(known: Known, voters: readonly NodeId[]): readonly NodeId[] {
-  return byAmountDown(voters, sizes(known)).toSorted((a, b) => apart(known, a, voters) - apart(known, b, voters));
+function byApart(known: PlacementState, voters: readonly NodeId[]): readonly NodeId[] {
+  return byAmountDown(voters, sizes(known)).toSorted((a, b) => distinctScore(known, a, voters) - distinctScore(known, b, voters));
 }
 
 /** The member that shares its zone goes where none is (PD: "move to better location"). */
-function betterPlace(known: Known, region: KnownRegion): Answer | undefined {
+function betterPlace(known: PlacementState, region: KnownRegion): SchedulerDecision | undefined {
   const { zones } = known.rules;
   const { voters } = region.conf;
   const [worst = 0] = byApart(known, voters);
   const others = voters.filter((node) => node !== worst);
-  const other = others.find((node) => apart(known, worst, [node]) === 0);
+  const other = others.find((node) => distinctScore(known, worst, [node]) === 0);
   if (zones.length === 0 || other === undefined || !mayMove(known, worst, false)) return undefined;
   const to = placeFor(known, region, others);
-  if (typeof to !== 'number' || apart(known, to, others) <= apart(known, worst, others)) return undefined;
+  if (typeof to !== 'number' || distinctScore(known, to, others) <= distinctScore(known, worst, others)) return undefined;
   const reason = { type: 'zone', node: worst, other, zone: zones[worst - 1] ?? 0 } as const;
   return { proposal: { region: region.info.region, by: 'repair', goal: { add: to, remove: worst }, reason } };
 }
 
 /** Of the nodes that share their zone with the fewest others the emptiest. If those have had too many members lately, no other takes their place. */
-function placeFor(known: Known, region: KnownRegion, others: readonly NodeId[]): NodeId | Refusal {
+function placeFor(known: PlacementState, region: KnownRegion, others: readonly NodeId[]): NodeId | SchedulerRefusal {
   const all = known.machines.map(({ node }) => node).filter((node) => isTarget(known, node) && !isMember(region, node));
-  const most = Math.max(...all.map((node) => apart(known, node, others)));
-  const best = all.filter((node) => apart(known, node, others) === most);
+  const most = Math.max(...all.map((node) => distinctScore(known, node, others)));
+  const best = all.filter((node) => distinctScore(known, node, others) === most);
   const [first] = best;
   if (first === undefined) return { type: 'no-place', region: region.info.region };
   const free = best.filter((node) => mayMove(known, node, true));

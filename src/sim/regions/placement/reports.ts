@@ -2,7 +2,7 @@
 import type { RegionInfo } from '#node';
 import type { ConfState, NodeId, Term } from '#raft';
 import type { VirtualTime } from '../../command.ts';
-import { meet } from '../monitor-borders.ts';
+import { rangesOverlap } from '../monitor-key-ranges.ts';
 
 /** What the leader of a region says of it (PD's RegionHeartbeatRequest). */
 export interface RegionReport {
@@ -38,7 +38,7 @@ export function staleBy(report: RegionReport, known: Iterable<RegionReport>): 'v
   const { epoch, region } = report.info;
   for (const other of known) {
     const isSame = other.info.region === region;
-    if (!isSame && !meet(other.info, report.info)) continue;
+    if (!isSame && !rangesOverlap(other.info, report.info)) continue;
     if (epoch.keys < other.info.epoch.keys) return isSame ? 'version' : 'overlap';
     if (isSame && epoch.members < other.info.epoch.members) return 'members';
     if (isSame && report.term < other.term) return 'term';

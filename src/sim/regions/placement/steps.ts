@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { RegionReport } from './reports.ts';
 
 /** Each part only where there is one: who is to be a voter, who to go, who to lead. */
-export interface Goal {
+export interface OperatorGoal {
   readonly add?: NodeId;
   readonly remove?: NodeId;
   readonly lead?: NodeId;
@@ -13,20 +13,24 @@ const PLACEMENT_STEPS = ['learner', 'snapshot', 'promote', 'transfer', 'votes', 
 export type StepName = (typeof PLACEMENT_STEPS)[number];
 
 /** `node`: who is added, promoted, removed or leads next; 0 where a joint configuration is left, or nobody can lead. */
-export interface Step {
+export interface OperatorStep {
   readonly name: StepName;
   readonly node: NodeId;
 }
 
 /** All that may be needed, in their order. */
-export function stepsOf({ add, remove, lead }: Goal): readonly StepName[] {
+export function stepsOf({ add, remove, lead }: OperatorGoal): readonly StepName[] {
   if (lead !== undefined) return ['transfer'];
   if (add === undefined) return remove === undefined ? ['joint'] : ['transfer', 'remove'];
   return remove === undefined ? ['learner', 'snapshot', 'promote'] : ['learner', 'snapshot', 'transfer', 'votes', 'joint', 'remove'];
 }
 
 /** What comes next; undefined: the goal is reached. `canLead`: the node is there to take over. */
-export function nextStep(region: RegionReport, { add, remove, lead }: Goal, canLead: (node: NodeId) => boolean): Step | undefined {
+export function nextStep(
+  region: RegionReport,
+  { add, remove, lead }: OperatorGoal,
+  canLead: (node: NodeId) => boolean,
+): OperatorStep | undefined {
   const { leader, pending } = region;
   const { voters, votersOutgoing, learners } = region.conf;
   if (votersOutgoing.length > 0) return { name: 'joint', node: 0 };
@@ -44,13 +48,13 @@ export function nextStep(region: RegionReport, { add, remove, lead }: Goal, canL
 }
 
 /** Who votes once it is done. */
-export function votersAfter({ conf: { voters } }: RegionReport, { name, node }: Step, { remove }: Goal): readonly NodeId[] {
+export function votersAfter({ conf: { voters } }: RegionReport, { name, node }: OperatorStep, { remove }: OperatorGoal): readonly NodeId[] {
   const stay = name === 'votes' || name === 'remove' ? voters.filter((voter) => voter !== remove) : voters;
   return name === 'votes' || name === 'promote' ? [...stay, node] : stay;
 }
 
 /** By how much the goal itself has raised the count of membership changes so far; more than that is the work of somebody else. */
-export function changesBy({ conf: { voters, votersOutgoing, learners } }: RegionReport, { add, remove }: Goal): number {
+export function changesBy({ conf: { voters, votersOutgoing, learners } }: RegionReport, { add, remove }: OperatorGoal): number {
   const isThere = add !== undefined && (voters.includes(add) || learners.includes(add));
   const hasVote = add !== undefined && voters.includes(add);
   const isGone = remove !== undefined && !voters.includes(remove) && !learners.includes(remove) && !votersOutgoing.includes(remove);

@@ -1,13 +1,13 @@
 /** What a search is limited by: of chance, events and time; of every behaviour, what may be chosen how often. */
-import type { ExploreOrder, SearchOrder } from '#session';
+import type { ExploreJob, SearchJob } from '#session';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
 import { Choice, type Options } from './choice.tsx';
 import styles from './rulebook.module.css';
 
-type Chance = Omit<SearchOrder, 'brokenRules'>;
-type Every = Omit<ExploreOrder, 'brokenRules'>;
-type Goal = NonNullable<SearchOrder['goal']>;
+type Chance = Omit<SearchJob, 'brokenRules'>;
+type Every = Omit<ExploreJob, 'brokenRules'>;
+type Goal = NonNullable<SearchJob['goal']>;
 
 /** Limits to choose from: events, and seconds. */
 const EVENTS = [100_000, 1_000_000, 10_000_000] as const;

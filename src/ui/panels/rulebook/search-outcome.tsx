@@ -1,5 +1,5 @@
 /** How far the search is, what it has found, or that it has found nothing. */
-import type { ExploreOrder, ExploreReport, SearchEffort, SearchOrder, SearchReport } from '#session';
+import type { ExploreJob, ExploreReport, SearchEffort, SearchJob, SearchReport } from '#session';
 import { asideText, eventRate, nextText } from '#view/rulebook';
 import { Button } from '../../controls/button.tsx';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
@@ -56,7 +56,7 @@ function Explored() {
   return <p className={styles.effort}>{every.effort(states, depth, eventRate(states, millis))}</p>;
 }
 
-function Ended({ order }: { readonly order: SearchOrder | ExploreOrder }) {
+function Ended({ order }: { readonly order: SearchJob | ExploreJob }) {
   const words = useText().rulebook.search;
   const { report, example } = useSearching();
   if (report?.type === 'failed') {
@@ -84,7 +84,7 @@ function Ended({ order }: { readonly order: SearchOrder | ExploreOrder }) {
 }
 
 interface UnbrokenProps {
-  readonly order: ExploreOrder;
+  readonly order: ExploreJob;
   readonly report: Extract<ExploreReport, { type: 'unbroken' }>;
 }
 

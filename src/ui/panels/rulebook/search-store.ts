@@ -3,10 +3,10 @@
 import { currentRoute } from '#page/route.ts';
 import type { Scenario } from '#scenario';
 import {
-  type ExploreOrder,
+  type ExploreJob,
   type ExploreReport,
   lastCommonFrame,
-  type SearchOrder,
+  type SearchJob,
   type SearchReport,
   type Session,
   startExploring,
@@ -26,7 +26,7 @@ export interface Example {
 
 interface Searching {
   readonly running: boolean;
-  readonly order: SearchOrder | ExploreOrder | undefined;
+  readonly order: SearchJob | ExploreJob | undefined;
   /** The last one of the search under way, or of the last search. */
   readonly report: SearchReport | ExploreReport | undefined;
   readonly example: Example | undefined;
@@ -51,7 +51,7 @@ export const useSearching = search.useValue;
 export function beginSearch(
   session: Session,
   text: Catalogue,
-  order: SearchOrder,
+  order: SearchJob,
   onFound: (example: Example) => void = (example) => openExample(session, example),
 ): void {
   search.get(session).stop();
@@ -67,7 +67,7 @@ export function beginSearch(
 }
 
 /** Every behaviour up to a bound. */
-export function beginExploring(session: Session, text: Catalogue, order: ExploreOrder): void {
+export function beginExploring(session: Session, text: Catalogue, order: ExploreJob): void {
   search.get(session).stop();
   search.set(session, { running: true, order, report: undefined, example: undefined });
   const { screen } = currentRoute();
@@ -92,7 +92,7 @@ export function openExample(session: Session, { scenario, frame }: Example): voi
 
 type FoundReport = Extract<SearchReport, { type: 'found' }>;
 
-function exampleOf(text: Catalogue, { goal }: SearchOrder, { found, frame }: FoundReport): Example {
+function exampleOf(text: Catalogue, { goal }: SearchJob, { found, frame }: FoundReport): Example {
   const { failure, minimised, scenario } = found;
   const property = failure?.type === 'violation' ? failure.violation.property : undefined;
   const hit: Hit = { property, clients: failure?.type === 'not-linearizable', goal };

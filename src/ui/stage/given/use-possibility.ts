@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flawsOf, type Possibility } from '#scenario';
-import { Beside } from '#session';
+import { WorkerHandle } from '#session';
 import type { GivenLogs } from '#sim';
 import { useSetup } from '../../session-context.tsx';
 import type { HistoryRequest } from './history-worker.ts';
@@ -15,7 +15,7 @@ const PATIENCE = 120_000;
 const SEARCHING: SearchResult = { verdict: 'searching' };
 
 class HistorySearcher {
-  #worker: Beside<HistoryRequest, Possibility> | undefined;
+  #worker: WorkerHandle<HistoryRequest, Possibility> | undefined;
   /** Present while a search runs. */
   #answer: ((result: SearchResult) => void) | undefined;
 
@@ -23,7 +23,7 @@ class HistorySearcher {
   search(request: HistoryRequest, answer: (result: SearchResult) => void): void {
     if (this.#answer !== undefined) this.close();
     this.#answer = answer;
-    this.#worker ??= new Beside(() => new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module' }), {
+    this.#worker ??= new WorkerHandle(() => new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module' }), {
       patience: PATIENCE,
       heard: (possibility) => {
         this.#answer?.(possibility);

@@ -5,7 +5,7 @@
  * faults, and changes the best run at random. Each attempt stops as soon as it is longer than the best.
  */
 
-import type { Timed } from '#proof';
+import type { TimedCommand } from '#proof';
 import { Random } from '#raft';
 import type { ClusterSetup } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
@@ -30,7 +30,7 @@ const OF_STEADY_PERIODS: readonly string[] = ['unsteady', 'request-rate'];
 export interface Attempt {
   readonly cluster: ClusterSetup;
   readonly seed: number;
-  readonly timed: readonly Timed[];
+  readonly timed: readonly TimedCommand[];
 }
 
 export function attemptOf({ run }: Trial): Attempt {

@@ -1,6 +1,6 @@
 /** The five stages, and the optional one for snapshots. A run is a function of its stage and its seed. */
 
-import { Driver, Oddities, pick, STRATEGIES, type Swarm, type Timed, type Trouble } from '#proof';
+import { Driver, ExtraFaults, type FaultKind, pick, STRATEGIES, type Swarm, type TimedCommand } from '#proof';
 import { type NodeId, Random } from '#raft';
 import type { Command, Frame } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
@@ -34,12 +34,12 @@ export const LOADS: readonly number[] = [15, 8, 40];
 /** The cluster sizes that no earlier stage has. Stage 5 begins with one write on each, without faults. */
 export const UNUSUAL_SIZES: readonly number[] = [1, 2, 4];
 
-const NETWORK_FAULTS: readonly Trouble[] = ['pause', 'partition', 'one-way', 'links', 'museum', 'campaign'];
+const NETWORK_FAULTS: readonly FaultKind[] = ['pause', 'partition', 'one-way', 'links', 'museum', 'campaign'];
 
 export interface StageRun {
   readonly trial: Trial;
   /** The commands before the network was healed. Undefined in a run without random faults. */
-  readonly faults?: readonly Timed[];
+  readonly faults?: readonly TimedCommand[];
 }
 
 /** The patience of a run in which only safety matters, in election timeouts. */
@@ -151,7 +151,7 @@ function swarmRun(subject: Subject, stage: Stage, seed: number, number: number):
   const random = new Random(seed, 1);
   const swarm = drawSwarm(subject, stage, random, number);
   const trial = new Trial(subject, stage, swarm.cluster, seed);
-  const driver = new Driver(swarm, random, new Oddities(swarm, random));
+  const driver = new Driver(swarm, random, new ExtraFaults(swarm, random));
   const events = stage >= 5 ? 200 + random.below(1_000) : 200 + random.below(400);
   // Ticks that send nothing do not count, so that a program which polls a timer meets as many faults as any other.
   const hasTime = ({ number: frame, time }: Frame): boolean =>
@@ -187,7 +187,7 @@ function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: n
   const strategy = STRATEGIES[number % STRATEGIES.length] ?? 'swarm';
   const isTimed = strategy === 'moments' || strategy === 'museum';
   const crashes = stage === FIRST_STAGE_WITH_CRASHES || (stage >= 5 && random.below(2) === 0);
-  const troubles: Trouble[] = [...NETWORK_FAULTS.filter(() => random.below(2) === 0), ...(crashes ? (['crash', 'crash'] as const) : [])];
+  const troubles: FaultKind[] = [...NETWORK_FAULTS.filter(() => random.below(2) === 0), ...(crashes ? (['crash', 'crash'] as const) : [])];
   const network = {
     latency: pick(random, [1_000, 8_000, 30_000]),
     jitter: pick(random, [0, 6_000, 60_000]),
@@ -202,10 +202,10 @@ function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: n
   return {
     cluster: { ...sized(cluster, voters), ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage >= 5 && clients) },
     strategy,
-    troubles: troubles.length > 0 ? troubles : ['partition'],
-    oddities: stage >= 5 && random.below(4) === 0 ? ['clocks'] : [],
-    calm: pick(random, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
-    pace: pick(random, [6, 15, 40]),
+    faultKinds: troubles.length > 0 ? troubles : ['partition'],
+    extraFaults: stage >= 5 && random.below(4) === 0 ? ['clocks'] : [],
+    eventsPerFault: pick(random, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
+    eventsPerRequest: pick(random, [6, 15, 40]),
     disks: 0,
   };
 }

@@ -1,6 +1,6 @@
 /** English: placement (PD), and the heat map of writes. */
 import type { NodeId } from '#raft';
-import type { Ended, Operator, PlacementReach, Reason, Refusal, Scheduler, StepName } from '#sim';
+import type { EndedOperator, Operator, OperatorReason, PlacementReach, Scheduler, SchedulerRefusal, StepName } from '#sim';
 
 type Of<Union extends { readonly type: string }, Type extends Union['type']> = Extract<Union, { readonly type: Type }>;
 
@@ -8,14 +8,14 @@ type Of<Union extends { readonly type: string }, Type extends Union['type']> = E
 const seconds = (micros: number): string => `${Math.round(micros / 100_000) / 10} s`;
 const few = (value: number): string => `${Math.round(value * 10) / 10}`;
 
-type Compared = Pick<Of<Reason, 'leaders'>, 'from' | 'to' | 'high' | 'low'>;
+type Compared = Pick<Of<OperatorReason, 'leaders'>, 'from' | 'to' | 'high' | 'low'>;
 
 const COMPARED = {
   leaders: ({ from, to, high, low }: Compared) => `Leaders on node ${from}: ${high}; on node ${to}: ${low}`,
   sizes: ({ from, to, high, low }: Compared) => `Keys on node ${from}: ${high}; on node ${to}: ${low}`,
 };
 
-const REASON: { readonly [Type in Reason['type']]: (reason: Of<Reason, Type>) => string } = {
+const REASON: { readonly [Type in OperatorReason['type']]: (reason: Of<OperatorReason, Type>) => string } = {
   silent: ({ node, silent }) => `Node ${node} had not reported for ${seconds(silent)}.`,
   leaving: ({ node }) => `Node ${node} is being drained.`,
   'too-few': ({ members, wanted }) => `The region has ${members} voters and should have ${wanted}.`,
@@ -29,7 +29,7 @@ const REASON: { readonly [Type in Reason['type']]: (reason: Of<Reason, Type>) =>
   load: ({ from, to, high, low, mean }) => `Writes per report on node ${from}: ${high}; on node ${to}: ${low}; mean: ${few(mean)}.`,
 };
 
-const REFUSAL: { readonly [Type in Refusal['type']]: (refusal: Of<Refusal, Type>) => string } = {
+const REFUSAL: { readonly [Type in SchedulerRefusal['type']]: (refusal: Of<SchedulerRefusal, Type>) => string } = {
   nothing: () => 'Nothing to do.',
   'not-yet': ({ node, silent, after }) =>
     `Node ${node} has not reported for ${seconds(silent)}. Its replicas are replaced after ${seconds(after)}.`,
@@ -69,7 +69,7 @@ export const PLACEMENT_EN = {
     if (add === undefined) return remove === undefined ? `r${region}: leave joint consensus` : `r${region}: remove node ${remove}`;
     return remove === undefined ? `r${region}: add node ${add}` : `r${region}: node ${remove} → node ${add}`;
   },
-  because: (reason: Reason): string => (REASON[reason.type] as (reason: Reason) => string)(reason),
+  because: (reason: OperatorReason): string => (REASON[reason.type] as (reason: OperatorReason) => string)(reason),
   steps: {
     learner: 'learner',
     snapshot: 'snapshot',
@@ -85,7 +85,7 @@ export const PLACEMENT_EN = {
     timeout: 'cancelled: a step timed out',
     changed: 'cancelled: the region changed',
     'node-down': 'cancelled: the node is not responding',
-  } satisfies Record<Ended['outcome'], string>,
+  } satisfies Record<EndedOperator['outcome'], string>,
 
   whyNot: 'What limits scheduling?',
   schedulers: {
@@ -94,7 +94,7 @@ export const PLACEMENT_EN = {
     'balance-region': 'Balance regions',
     'hot-region': 'Balance hot regions',
   } satisfies Record<Scheduler, string>,
-  refusal: (refusal: Refusal): string => (REFUSAL[refusal.type] as (refusal: Refusal) => string)(refusal),
+  refusal: (refusal: SchedulerRefusal): string => (REFUSAL[refusal.type] as (refusal: SchedulerRefusal) => string)(refusal),
 
   numbers: 'Settings here and in PD',
   here: 'Here',

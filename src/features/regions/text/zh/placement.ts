@@ -1,5 +1,5 @@
 /** Chinese: placement (PD), and the heat map of writes. */
-import type { Reason, Refusal } from '#sim';
+import type { OperatorReason, SchedulerRefusal } from '#sim';
 import type { Words } from '#view/text';
 import type { PLACEMENT_EN } from '../en/placement.ts';
 
@@ -8,14 +8,14 @@ type Of<Union extends { readonly type: string }, Type extends Union['type']> = E
 const seconds = (micros: number): string => `${Math.round(micros / 100_000) / 10} 秒`;
 const few = (value: number): string => `${Math.round(value * 10) / 10}`;
 
-type Compared = Pick<Of<Reason, 'leaders'>, 'from' | 'to' | 'high' | 'low'>;
+type Compared = Pick<Of<OperatorReason, 'leaders'>, 'from' | 'to' | 'high' | 'low'>;
 
 const COMPARED = {
   leaders: ({ from, to, high, low }: Compared) => `节点 ${from} 有 ${high} 个领导者，节点 ${to} 有 ${low} 个`,
   sizes: ({ from, to, high, low }: Compared) => `节点 ${from} 有 ${high} 个键，节点 ${to} 有 ${low} 个`,
 };
 
-const REASON: { readonly [Type in Reason['type']]: (reason: Of<Reason, Type>) => string } = {
+const REASON: { readonly [Type in OperatorReason['type']]: (reason: Of<OperatorReason, Type>) => string } = {
   silent: ({ node, silent }) => `节点 ${node} 已有 ${seconds(silent)}未上报。`,
   leaving: ({ node }) => `节点 ${node} 正在下线。`,
   'too-few': ({ members, wanted }) => `该 Region 有 ${members} 个投票成员，应有 ${wanted} 个。`,
@@ -29,7 +29,7 @@ const REASON: { readonly [Type in Reason['type']]: (reason: Of<Reason, Type>) =>
   load: ({ from, to, high, low, mean }) => `每次上报中，节点 ${from} 有 ${high} 次写入，节点 ${to} 有 ${low} 次；平均 ${few(mean)} 次。`,
 };
 
-const REFUSAL: { readonly [Type in Refusal['type']]: (refusal: Of<Refusal, Type>) => string } = {
+const REFUSAL: { readonly [Type in SchedulerRefusal['type']]: (refusal: Of<SchedulerRefusal, Type>) => string } = {
   nothing: () => '无需调度。',
   'not-yet': ({ node, silent, after }) => `节点 ${node} 已有 ${seconds(silent)}未上报。满 ${seconds(after)}后将替换其副本。`,
   'no-place': ({ region }) => `没有其他节点可以放置 Region ${region} 的副本。`,
@@ -66,7 +66,7 @@ export const PLACEMENT_ZH: Words<typeof PLACEMENT_EN> = {
     if (add === undefined) return remove === undefined ? `r${region}：退出联合共识` : `r${region}：移除节点 ${remove}`;
     return remove === undefined ? `r${region}：添加节点 ${add}` : `r${region}：节点 ${remove} → 节点 ${add}`;
   },
-  because: (reason) => (REASON[reason.type] as (reason: Reason) => string)(reason),
+  because: (reason) => (REASON[reason.type] as (reason: OperatorReason) => string)(reason),
   steps: {
     learner: '学习者',
     snapshot: '快照',
@@ -91,7 +91,7 @@ export const PLACEMENT_ZH: Words<typeof PLACEMENT_EN> = {
     'balance-region': '均衡 Region',
     'hot-region': '均衡热点 Region',
   },
-  refusal: (refusal) => (REFUSAL[refusal.type] as (refusal: Refusal) => string)(refusal),
+  refusal: (refusal) => (REFUSAL[refusal.type] as (refusal: SchedulerRefusal) => string)(refusal),
 
   numbers: '本模拟与 PD 的参数',
   here: '本模拟',

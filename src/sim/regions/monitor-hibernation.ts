@@ -11,7 +11,7 @@ import type { ClusterSetup } from '../setup.ts';
 
 const NO_FINDINGS: readonly Finding[] = [];
 
-export class Sleepers {
+export class HibernationMonitor {
   private readonly setup: ClusterSetup;
   /** By listener and speaker. */
   private readonly heardAt = new Map<number, VirtualTime>();

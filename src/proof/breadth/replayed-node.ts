@@ -10,16 +10,16 @@ export const CRASH: NodeInput = { type: 'crash', ticks: 0, survive: { keep: 0, t
 const IDLE = { flushDue: 0, saving: false };
 
 /** Judged by what others hold or have said (claims.ts). */
-const BETWEEN: ReadonlySet<PropertyName> = new Set(['durable-quorum', 'elected-by-quorum']);
+const CROSS_NODE_PROPERTIES: ReadonlySet<PropertyName> = new Set(['durable-quorum', 'elected-by-quorum']);
 
-export class Life {
+export class ReplayedNode {
   view: NodeView;
   /** Since it is listened to: what it sent and claimed, and whether it broke a property by itself. */
   readonly sent: Message[] = [];
   readonly claims: Claim[] = [];
   readonly beliefs: Belief[] = [];
   broken = false;
-  #isHeard = false;
+  #isRecording = false;
   readonly #host: LocalHost;
   readonly #monitors: Monitors;
 
@@ -31,22 +31,22 @@ export class Life {
   }
 
   /** Until its disk has nothing to do. */
-  ask(input: NodeInput): void {
+  run(input: NodeInput): void {
     const due = [input];
     for (let next = due.shift(); next !== undefined; next = due.shift()) {
       for (const { thread, id } of this.#handle(next).work) due.push({ type: 'stored', ticks: 0, thread, id });
     }
   }
 
-  listen(): void {
-    this.#isHeard = true;
+  startRecording(): void {
+    this.#isRecording = true;
   }
 
   /** Ends it: the process as it was, and what a crash has left of the machine. */
-  end(): { readonly process: unknown; readonly left: NodeOutput['node'] } {
+  end(): { readonly process: unknown; readonly afterCrash: NodeOutput['node'] } {
     const process: unknown = Reflect.get(Reflect.get(this.#host, 'node'), 'process');
     assert((process !== undefined) === (this.view.health === 'up'), 'a machine that is up has a process');
-    return { process, left: this.#host.handle(CRASH).node };
+    return { process, afterCrash: this.#host.handle(CRASH).node };
   }
 
   #handle(input: NodeInput): NodeOutput {
@@ -55,11 +55,11 @@ export class Life {
     const after = foldNode(before, output.node, 0, before.incarnation + (input.type === 'start' ? 1 : 0), IDLE);
     this.view = after;
     const findings = this.#monitors.check(before, after, input, output);
-    if (!this.#isHeard) return output;
+    if (!this.#isRecording) return output;
     this.sent.push(...output.messages);
     this.claims.push(...claimsOf(before, after, output));
     this.beliefs.push(...beliefsOf(before, after));
-    if (findings.some(({ property }) => !BETWEEN.has(property))) this.broken = true;
+    if (findings.some(({ property }) => !CROSS_NODE_PROPERTIES.has(property))) this.broken = true;
     return output;
   }
 }

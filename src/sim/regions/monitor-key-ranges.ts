@@ -10,7 +10,7 @@ import { isOlder } from './clients.ts';
 
 const NO_FINDINGS: readonly Finding[] = [];
 
-export class Borders {
+export class KeyRangeMonitor {
   /** By region and epoch: as it was first described. */
   private readonly known = new Map<string, string>();
 
@@ -23,16 +23,17 @@ export class Borders {
     const report = (property: Finding['property'], nodes: readonly NodeId[]) =>
       found.push({ property, nodes, term: after.term, index: after.applied });
     const isStrange = [...after.pairs.keys()].some((key) => key < info.from || (info.to !== '' && key >= info.to));
-    if (isStrange || (isNew && others.some((other) => other.region !== info.region && meet(info, other)))) report('one-owner', [after.id]);
+    if (isStrange || (isNew && others.some((other) => other.region !== info.region && rangesOverlap(info, other))))
+      report('one-owner', [after.id]);
     if (!isNew) return found;
     // A restart applies once more what came behind its snapshot.
     const lives = before?.incarnation === after.incarnation;
-    if ((lives && isBack(before?.member, after.member)) || !this.isKnown(info)) report('epochs-ordered', [after.id]);
+    if ((lives && hasRegressed(before?.member, after.member)) || !this.matchesEpoch(info)) report('epochs-ordered', [after.id]);
     return found;
   }
 
   /** Equal epochs: equal keys and members. */
-  private isKnown({ region, from, to, epoch, members }: RegionInfo): boolean {
+  private matchesEpoch({ region, from, to, epoch, members }: RegionInfo): boolean {
     const name = `${region} ${epoch.members} ${epoch.keys}`;
     const said = JSON.stringify([from, to, members]);
     const known = this.known.get(name) ?? said;
@@ -42,16 +43,16 @@ export class Borders {
 }
 
 /** The same member knows less than before, though it has applied all that it had. */
-function isBack(before: MemberView | undefined, after: MemberView | undefined): boolean {
+function hasRegressed(before: MemberView | undefined, after: MemberView | undefined): boolean {
   return before?.info !== undefined && after?.info !== undefined && before.life === after.life && isOlder(after.info, before.info);
 }
 
-export function meet(a: RegionInfo, b: RegionInfo): boolean {
+export function rangesOverlap(a: RegionInfo, b: RegionInfo): boolean {
   return (a.to === '' || b.from < a.to) && (b.to === '' || a.from < b.to);
 }
 
 /** Some keys are in none of these. */
-export function isBare(infos: readonly RegionInfo[]): boolean {
+export function hasGap(infos: readonly RegionInfo[]): boolean {
   let end = '';
   for (const { from, to } of infos.toSorted((a, b) => (a.from < b.from ? -1 : 1))) {
     if (from > end) return true;

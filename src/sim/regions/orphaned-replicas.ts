@@ -8,7 +8,7 @@ import type { Frame, NodeView } from '../frame.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { Upcoming } from '../world-types.ts';
 
-interface Lost {
+interface LeaderlessReplica {
   readonly region: number;
   readonly node: NodeId;
   readonly life: number;
@@ -16,36 +16,36 @@ interface Lost {
   readonly time: VirtualTime;
 }
 
-export class LostMembers {
+export class OrphanedReplicas {
   /** Microseconds; 0: none asks. */
-  private readonly patience: VirtualTime;
-  private lost: readonly Lost[] = [];
+  private readonly timeout: VirtualTime;
+  private leaderless: readonly LeaderlessReplica[] = [];
 
   constructor({ leaderMissing }: Pick<ClusterSetup, 'leaderMissing'>) {
-    this.patience = leaderMissing;
+    this.timeout = leaderMissing;
   }
 
   /** After an event of that region. */
-  look(region: number, { nodes, time }: Frame): void {
-    if (this.patience === 0) return;
-    const before = this.lost.filter((each) => each.region === region);
-    const now = nodes.filter(isAlone).map(({ id, member }): Lost => {
+  update(region: number, { nodes, time }: Frame): void {
+    if (this.timeout === 0) return;
+    const before = this.leaderless.filter((each) => each.region === region);
+    const now = nodes.filter(isLeaderless).map(({ id, member }): LeaderlessReplica => {
       const life = member?.life ?? 0;
       return before.find((each) => each.node === id && each.life === life) ?? { region, node: id, life, time };
     });
-    if (before.length + now.length > 0) this.lost = [...this.lost.filter((each) => each.region !== region), ...now];
+    if (before.length + now.length > 0) this.leaderless = [...this.leaderless.filter((each) => each.region !== region), ...now];
   }
 
   /** The first that asks before `next`, and is no member any more. */
-  next({ keys = [], time: now }: Frame, next: Upcoming | undefined): Lost | undefined {
-    const isOut = ({ region, node, life }: Lost) =>
+  next({ keys = [], time: now }: Frame, next: Upcoming | undefined): LeaderlessReplica | undefined {
+    const isOut = ({ region, node, life }: LeaderlessReplica) =>
       keys.some(({ info }) => info?.region === region && !info.members.some(([id, current]) => id === node && current === life));
-    const due = this.lost.filter(isOut).map((each) => ({ ...each, time: Math.max(now, each.time + this.patience) }));
+    const due = this.leaderless.filter(isOut).map((each) => ({ ...each, time: Math.max(now, each.time + this.timeout) }));
     const [first] = due.sort((a, b) => a.time - b.time);
     return first === undefined || (next !== undefined && next.time <= first.time) ? undefined : first;
   }
 }
 
-function isAlone({ health, paused, state, lead, member }: NodeView): boolean {
+function isLeaderless({ health, paused, state, lead, member }: NodeView): boolean {
   return health === 'up' && !paused && state !== 'StateLeader' && lead === 0 && member?.isGone === false;
 }

@@ -1,95 +1,95 @@
 /** Orders the shares of a breadth-first search: each state stays with who found it first in the order of a search by one, and what would have ended that one ends them all. */
 import { assert } from '#raft';
 import type { Breadth, BreadthProgress, BreadthReport } from './breadth.ts';
-import type { PrintSet } from './prints.ts';
-import { BreadthShare, ENOUGH, sharedSearch, type Told } from './share.ts';
-import { Numbers } from './trail.ts';
+import type { FingerprintSet } from './fingerprints.ts';
+import { BreadthShare, MIN_STATES_TO_SHARE, type ShareReport, searchUntilShared } from './share.ts';
+import { IntList } from './trail.ts';
 
 /** A `BreadthShare`, wherever it is. It does what it is asked in that order. */
-export interface Sharer {
-  look(depth: number, to: number): Promise<Told>;
-  place(places: Int32Array): Promise<void>;
+export interface RemoteShare {
+  expand(depth: number, to: number): Promise<ShareReport>;
+  assignPositions(places: Int32Array): Promise<void>;
 }
 
 /** States of one depth that are looked at before their finds are ordered: some tenths of a second. */
 const WINDOW = 50_000;
 
-interface How {
-  readonly enough?: number;
+interface ParallelOptions {
+  readonly minStatesToShare?: number;
   readonly window?: number;
   /** How far it is: every few milliseconds, and once it is shared with each order. */
-  readonly tell?: (progress: BreadthProgress) => void;
+  readonly onProgress?: (progress: BreadthProgress) => void;
 }
 
 /** `others`: have the shares from number 1 on. */
-export async function breadthTogether(
+export async function parallelBreadthSearch(
   options: Breadth,
-  others: readonly Sharer[],
-  { enough = ENOUGH, window = WINDOW, tell = () => {} }: How = {},
+  others: readonly RemoteShare[],
+  { minStatesToShare: enough = MIN_STATES_TO_SHARE, window = WINDOW, onProgress: tell = () => {} }: ParallelOptions = {},
 ): Promise<BreadthReport> {
-  const search = sharedSearch(options, others.length > 0 ? enough : Number.POSITIVE_INFINITY, tell);
+  const search = searchUntilShared(options, others.length > 0 ? enough : Number.POSITIVE_INFINITY, tell);
   if (search.isOver) return search.report;
-  const order = new Order(search.seen.copy(), options, search.progress);
+  const order = new ReportMerger(search.seen.copy(), options, search.progress);
   const own = new BreadthShare(options, 0, others.length + 1, search);
   const all = [own, ...others];
   for (let { depth } = search, { size } = search.level; size > 0; depth++, size = order.size) {
     order.size = 0;
-    const look = (to: number) => Promise.all(others.map((other) => other.look(depth, to)));
+    const look = (to: number) => Promise.all(others.map((other) => other.expand(depth, to)));
     let asked = look(window);
     for (let from = 0; from < size; from += window) {
-      const told = [own.look(depth, from + window), ...(await asked)];
+      const told = [own.expand(depth, from + window), ...(await asked)];
       // They go on while this is ordered.
       if (from + window < size) asked = look(from + 2 * window);
       const places = order.add(depth, told, from, Math.min(from + window, size));
       if (order.report !== undefined) return order.report;
-      for (const [i, each] of places.entries()) void all[i]?.place(each);
+      for (const [i, each] of places.entries()) void all[i]?.assignPositions(each);
       tell(order.progress);
     }
   }
   return { ...order.progress, exhausted: true, found: undefined };
 }
 
-class Order {
+class ReportMerger {
   /** States that are to be looked at in the next depth. */
   size = 0;
   /** Once it is over. */
   report: BreadthReport | undefined;
-  readonly #seen: PrintSet;
+  readonly #seen: FingerprintSet;
   readonly #options: Breadth;
   #choices: number;
-  #longest: number;
+  #maxDepth: number;
 
-  constructor(seen: PrintSet, options: Breadth, { choices, depth }: BreadthProgress) {
+  constructor(seen: FingerprintSet, options: Breadth, { choices, depth }: BreadthProgress) {
     this.#seen = seen;
     this.#options = options;
     this.#choices = choices;
-    this.#longest = depth;
+    this.#maxDepth = depth;
   }
 
   get progress(): BreadthProgress {
-    return { states: this.#seen.size, choices: this.#choices, depth: this.#longest };
+    return { states: this.#seen.size, choices: this.#choices, depth: this.#maxDepth };
   }
 
   /** All that is told of the states at the places `from` to `to` of a depth. Gives what each sharer is to know of its own. */
-  add(depth: number, told: readonly Told[], from: number, to: number): readonly Int32Array[] {
-    const readers = told.map((each) => new Reader(each));
+  add(depth: number, told: readonly ShareReport[], from: number, to: number): readonly Int32Array[] {
+    const readers = told.map((each) => new ReportReader(each));
     for (let place = from; place < to && this.report === undefined; place++) {
       const reader = readers.find((each) => each.next === place);
       assert(reader !== undefined, 'each state is looked at by one of them');
       this.#addState(depth, reader);
     }
-    return readers.map(({ places }) => places.packed());
+    return readers.map(({ positions: places }) => places.packed());
   }
 
-  #addState(depth: number, reader: Reader): void {
+  #addState(depth: number, reader: ReportReader): void {
     const { bounds, states } = this.#options;
     const [, choices, count] = [reader.read(), reader.read(), reader.read()];
-    if (choices > 0) this.#longest = depth + 1;
+    if (choices > 0) this.#maxDepth = depth + 1;
     const goesOn = depth + 1 < (bounds.depth ?? Number.POSITIVE_INFINITY);
     for (let i = 0; i < count; i++) {
       const isNew = this.#seen.addHalves(reader.read(), reader.read());
       const tried = reader.read();
-      reader.places.push(isNew && goesOn ? this.size++ : -1);
+      reader.positions.push(isNew && goesOn ? this.size++ : -1);
       if (this.#seen.size < states) continue;
       this.#choices += tried;
       this.report = { ...this.progress, exhausted: false, found: undefined };
@@ -101,13 +101,13 @@ class Order {
 }
 
 /** What one sharer has told, from its first state on. */
-class Reader {
-  readonly places = new Numbers();
-  readonly found: Told['found'];
+class ReportReader {
+  readonly positions = new IntList();
+  readonly found: ShareReport['found'];
   readonly #numbers: Int32Array;
   #at = 0;
 
-  constructor({ numbers, found }: Told) {
+  constructor({ numbers, found }: ShareReport) {
     this.#numbers = numbers;
     this.found = found;
   }

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
 import type { Breadth, BreadthReport } from './breadth.ts';
-import { BreadthShare, sharedSearch } from './share.ts';
-import { breadthTogether, type Sharer } from './together.ts';
+import { parallelBreadthSearch, type RemoteShare } from './parallel.ts';
+import { BreadthShare, searchUntilShared } from './share.ts';
 
 const SMALL: Breadth = { voters: 3, brokenRules: [], bounds: { depth: 6, campaigns: 2, requests: 1, crashes: 1 }, states: 1_000_000 };
 
-const alone = (options: Breadth): BreadthReport => sharedSearch(options, Number.POSITIVE_INFINITY).report;
+const alone = (options: Breadth): BreadthReport => searchUntilShared(options, Number.POSITIVE_INFINITY).report;
 
 /** Shared from `enough` states on, and ordered every `window`. `looked`: how often others were asked. */
 async function together(options: Breadth, of: number, enough: number, window: number) {
   let looked = 0;
-  const others = Array.from({ length: of - 1 }, (_, i): Sharer => {
-    const it = new BreadthShare(options, i + 1, of, sharedSearch(options, enough));
+  const others = Array.from({ length: of - 1 }, (_, i): RemoteShare => {
+    const it = new BreadthShare(options, i + 1, of, searchUntilShared(options, enough));
     const look = async (depth: number, to: number) => {
       looked += 1;
-      return it.look(depth, to);
+      return it.expand(depth, to);
     };
-    return { look, place: async (places) => it.place(places) };
+    return { expand: look, assignPositions: async (places) => it.assignPositions(places) };
   });
-  return { report: await breadthTogether(options, others, { enough, window }), looked };
+  return { report: await parallelBreadthSearch(options, others, { minStatesToShare: enough, window }), looked };
 }
 
 test.each([

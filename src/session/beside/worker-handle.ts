@@ -1,6 +1,6 @@
 /** A worker beside the page: asked, heard, and ended when it breaks or falls silent. */
 
-interface Ears<Reply> {
+interface WorkerListeners<Reply> {
   /** True while more is to come, so that silence is a failure. */
   readonly heard: (reply: Reply) => boolean;
   /** There is no answer to come any more; the worker has been ended. */
@@ -9,15 +9,15 @@ interface Ears<Reply> {
   readonly patience: number | undefined;
 }
 
-export class Beside<Request, Reply> {
-  readonly #ears: Ears<Reply>;
+export class WorkerHandle<Request, Reply> {
+  readonly #listeners: WorkerListeners<Reply>;
   readonly #worker: Worker | undefined;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #isEnded = false;
 
   /** `start` may throw: where there are no workers, or none for pages like this one, `failed` is told soon. */
-  constructor(start: () => Worker, ears: Ears<Reply>) {
-    this.#ears = ears;
+  constructor(start: () => Worker, ears: WorkerListeners<Reply>) {
+    this.#listeners = ears;
     try {
       this.#worker = start();
     } catch (error) {
@@ -49,13 +49,13 @@ export class Beside<Request, Reply> {
 
   #wait(isWaiting: boolean): void {
     clearTimeout(this.#watchdog);
-    const { patience } = this.#ears;
+    const { patience } = this.#listeners;
     if (isWaiting && !this.#isEnded && patience !== undefined) this.#watchdog = setTimeout(() => this.#fail(''), patience);
   }
 
   #fail(detail: string): void {
     if (this.#isEnded) return;
     this.end();
-    this.#ears.failed(detail);
+    this.#listeners.failed(detail);
   }
 }
