@@ -24,14 +24,14 @@ export class Agenda {
   private readonly calls: Calls;
   private readonly machines: readonly Machine[];
   /** A message that a machine takes though it has no process: one comes to be with it. */
-  private readonly begins: Begins | undefined;
+  private readonly createsReplica: Begins | undefined;
 
   constructor(queue: EventQueue, network: Network, calls: Calls, machines: readonly Machine[], begins?: Begins) {
     this.queue = queue;
     this.network = network;
     this.calls = calls;
     this.machines = machines;
-    this.begins = begins;
+    this.createsReplica = begins;
   }
 
   /** The next item that is an event, if no command comes in between. */
@@ -85,21 +85,21 @@ export class Agenda {
   /** What waited while the machine was paused is due now. */
   resume(machine: Machine, time: VirtualTime): void {
     machine.resume(time);
-    for (const item of machine.backlog) this.wakeUp(item, time);
+    for (const item of machine.backlog) this.requeue(item, time);
     machine.backlog = [];
     this.queueTimer(machine);
   }
 
   /** The machine has no process any more: what waited for it is lost. */
   stop(machine: Machine, time: VirtualTime): void {
-    for (const { due } of machine.backlog) if (due.type === 'deliver') this.vanish(due.message, time);
+    for (const { due } of machine.backlog) if (due.type === 'deliver') this.loseMessage(due.message, time);
     this.network.forget(machine.id, time);
     machine.stop(time);
     if (machine.view.paused) machine.view = { ...machine.view, paused: false };
     this.calls.giveUpAt(machine.id, time);
   }
 
-  private wakeUp(item: QueueItem, time: VirtualTime): void {
+  private requeue(item: QueueItem, time: VirtualTime): void {
     // A disk does its work in order: what waited comes before what is done just now.
     if (item.due.type !== 'deliver') return this.queue.pushOverdue(time, item.node, item.due);
     const flight = this.network.find(item.due.message);
@@ -119,7 +119,9 @@ export class Agenda {
     if (due.type === 'boot') return due.isRequested && !machine.isStartRequested ? 'stale' : 'event';
     if (due.type === 'feedback' && view.faults.feedbackMuted) return 'passes';
     if (view.health === 'up') return view.paused ? 'passes' : 'event';
-    return due.type === 'deliver' && this.begins?.(machine, (this.network.find(due.message) as Flight).message) ? 'event' : 'passes';
+    return due.type === 'deliver' && this.createsReplica?.(machine, (this.network.find(due.message) as Flight).message)
+      ? 'event'
+      : 'passes';
   }
 
   /** It is queued at a paused machine; without a process there, or without a machine, it is lost. */
@@ -127,7 +129,7 @@ export class Agenda {
     const { due } = item;
     const machine = this.machines[item.node - 1];
     if (machine?.view.health !== 'up') {
-      if (due.type === 'deliver') this.vanish(due.message, item.time);
+      if (due.type === 'deliver') this.loseMessage(due.message, item.time);
       return;
     }
     if (due.type === 'feedback' && machine.view.faults.feedbackMuted) return;
@@ -153,7 +155,7 @@ export class Agenda {
   }
 
   /** A message that reaches a machine without a process is gone. */
-  private vanish(message: MessageId, time: VirtualTime): void {
+  private loseMessage(message: MessageId, time: VirtualTime): void {
     const flight = this.network.find(message);
     if (flight !== undefined) this.network.lose(flight, 'down', time);
   }

@@ -5,8 +5,8 @@
 import { Monitor, type Observed } from './monitor.ts';
 
 export class Commits extends Monitor {
-  check({ before, after, input, lives }: Observed): void {
-    if (!lives || after.commit <= before.commit || after.state !== 'StateFollower' || input.type !== 'message') return;
+  check({ before, after, input, isSameProcess }: Observed): void {
+    if (!isSameProcess || after.commit <= before.commit || after.state !== 'StateFollower' || input.type !== 'message') return;
     const { type, index, entries } = input.message;
     const proved = index + entries.length;
     if (type === 'MsgApp' && after.commit > proved) this.report('commit-proved', [after.id], after.term, after.commit);

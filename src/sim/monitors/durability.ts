@@ -17,13 +17,13 @@ export class Durability {
   private readonly asyncStorageWrites: boolean;
   private readonly viewOf: ViewOf;
   /** The highest term in which a member has said something that binds it, by id. */
-  private readonly bound: Term[] = [];
+  private readonly promisedTerms: Term[] = [];
   /** Whom a member has voted for, as it has said or as its disk says, by (term, node). */
   private readonly votes = new Map<number, NodeId>();
   /** Term of each committed entry, by index. */
-  private readonly committed: Term[] = [0];
+  private readonly committedTerms: Term[] = [0];
   /** The term of the member that knew it first: it was committed in that term, or an older one. */
-  private readonly committedIn: Term[] = [0];
+  private readonly termsAtCommit: Term[] = [0];
   private found: Finding[] = [];
 
   constructor(asyncStorageWrites: boolean, viewOf: ViewOf) {
@@ -35,33 +35,33 @@ export class Durability {
   check(before: NodeView, after: NodeView, output: NodeOutput): readonly Finding[] {
     if (this.found.length > 0) this.found = [];
     if (after.health === 'up') {
-      const lives = before.health === 'up' && before.incarnation === after.incarnation;
+      const isSameProcess = before.health === 'up' && before.incarnation === after.incarnation;
       if (before.member?.isGone) this.forget(after.id);
-      if (!after.faults.beyondModel) this.checkPromises(before, after, output, lives);
-      this.checkLog(before, after, output, lives);
+      if (!after.faults.beyondModel) this.checkPromises(before, after, output, isSameProcess);
+      this.checkLog(before, after, output, isSameProcess);
     }
     return this.found;
   }
 
   /** Another member is there now. */
   forget(node: NodeId): void {
-    this.bound[node] = 0;
+    this.promisedTerms[node] = 0;
     for (const place of this.votes.keys()) if (place % pairKey(1, 0) === node) this.votes.delete(place);
   }
 
-  private checkPromises(before: NodeView, after: NodeView, output: NodeOutput, lives: boolean): void {
+  private checkPromises(before: NodeView, after: NodeView, output: NodeOutput, isSameProcess: boolean): void {
     const { id, durable } = after;
-    const least = lives ? before.term : Math.max(this.bound[id] ?? 0, before.durable.term);
+    const least = isSameProcess ? before.term : Math.max(this.promisedTerms[id] ?? 0, before.durable.term);
     if (after.term < least) this.report('term-monotone', after, 0);
     const voted = durable.vote !== before.durable.vote || durable.term !== before.durable.term;
     if (voted && durable.vote !== 0) this.noteVote(after, durable.term, durable.vote);
     for (const message of output.messages) this.checkMessage(after, message);
   }
 
-  private checkLog(before: NodeView, after: NodeView, output: NodeOutput, lives: boolean): void {
-    if (lives && output.node.log !== undefined) this.checkReplaced(before, after, output.node.log.from);
-    if (after.commit >= this.committed.length) this.noteCommit(before, after);
-    if (after.applied !== before.applied || !lives) this.checkApplied(before, after, output, lives);
+  private checkLog(before: NodeView, after: NodeView, output: NodeOutput, isSameProcess: boolean): void {
+    if (isSameProcess && output.node.log !== undefined) this.checkReplaced(before, after, output.node.log.from);
+    if (after.commit >= this.committedTerms.length) this.noteCommit(before, after);
+    if (after.applied !== before.applied || !isSameProcess) this.checkApplied(before, after, output, isSameProcess);
   }
 
   private report(property: PropertyName, { id, term }: NodeView, index: Index): void {
@@ -84,7 +84,7 @@ export class Durability {
       if (type === 'MsgPreVote' || type === 'MsgPreVoteResp') return;
       if (this.asyncStorageWrites && type !== 'MsgVote') return;
     }
-    if (term > (this.bound[node.id] ?? 0)) this.bound[node.id] = term;
+    if (term > (this.promisedTerms[node.id] ?? 0)) this.promisedTerms[node.id] = term;
     if (term > durable.term) this.report('write-ahead', node, 0);
     else if (reject) return;
     else if (acknowledges && term === durable.term && index > durable.last.index) this.report('write-ahead', node, index);
@@ -108,7 +108,7 @@ export class Durability {
   private checkReplaced(before: NodeView, after: NodeView, from: Index): void {
     const had = entryAt(before.log, from);
     if (had === undefined || had === entryAt(after.log, from) || from <= after.log.snapshot.index) return;
-    const isKept = had.term === this.committed[from] && after.term >= (this.committedIn[from] ?? 0);
+    const isKept = had.term === this.committedTerms[from] && after.term >= (this.termsAtCommit[from] ?? 0);
     if (from <= before.commit || isKept) this.report('committed-kept', after, from);
   }
 
@@ -116,9 +116,9 @@ export class Durability {
     const index = after.commit;
     const term = termAt(after, index);
     // A disk from outside may begin behind millions of entries.
-    for (let i = Math.max(this.committed.length, after.log.snapshot.index); i <= index; i++) {
-      this.committed[i] = termAt(after, i);
-      this.committedIn[i] = after.term;
+    for (let i = Math.max(this.committedTerms.length, after.log.snapshot.index); i <= index; i++) {
+      this.committedTerms[i] = termAt(after, i);
+      this.termsAtCommit[i] = after.term;
     }
     // A change of members that is applied with the same commit was not yet in force.
     if (this.isDurable(before.conf, index, term) || this.isDurable(after.conf, index, term)) return;
@@ -130,8 +130,8 @@ export class Durability {
   }
 
   /** In order, each index once in the life of a process, and nothing that is not committed. */
-  private checkApplied(before: NodeView, after: NodeView, output: NodeOutput, lives: boolean): void {
-    let last = lives ? before.applied : 0;
+  private checkApplied(before: NodeView, after: NodeView, output: NodeOutput, isSameProcess: boolean): void {
+    let last = isSameProcess ? before.applied : 0;
     for (const fact of output.facts) {
       const index = appliedBy(fact);
       if (index === undefined) continue;

@@ -17,22 +17,22 @@ export class Elections extends Monitor {
   private readonly votes = new Map<number, NodeId>();
 
   /** Times in a row that a machine's timeout was drawn anew, at a new term, and was the same. */
-  private readonly same: number[] = [];
+  private readonly repeats: number[] = [];
   /** As many times as do not happen by chance. */
-  private readonly most: number;
-  private readonly countsStored: boolean;
+  private readonly maxRepeats: number;
+  private readonly usesLatestConfig: boolean;
 
   constructor(findings: Finding[], { membership, electionTick, electionSpread = electionTick }: ClusterSetup) {
     super(findings);
-    this.countsStored = membership === 'paper';
+    this.usesLatestConfig = membership === 'paper';
     let most = 0;
     for (let unlikely = 1; electionSpread > 1 && unlikely < NEVER_BY_CHANCE; unlikely *= electionSpread) most += 1;
     // A cluster that is configured without randomness always repeats its timeout.
-    this.most = most || Number.POSITIVE_INFINITY;
+    this.maxRepeats = most || Number.POSITIVE_INFINITY;
   }
 
-  check({ before, after, input, output, lives }: Observed): void {
-    if (!lives) this.same[after.id] = 0;
+  check({ before, after, input, output, isSameProcess }: Observed): void {
+    if (!isSameProcess) this.repeats[after.id] = 0;
     else if (after.term > before.term) this.checkTimeout(before, after);
     for (const { type, reject, term, to } of output.messages) {
       if (type === 'MsgVoteResp' && !reject) this.votes.set(pairKey(term, after.id), to);
@@ -44,15 +44,15 @@ export class Elections extends Monitor {
   }
 
   private checkTimeout(before: NodeView, { id, term, electionTimeout }: NodeView): void {
-    const same = before.electionTimeout === electionTimeout ? (this.same[id] ?? 0) + 1 : 0;
-    this.same[id] = same;
-    if (same === this.most) this.report('timeouts-vary', [id], term, 0);
+    const same = before.electionTimeout === electionTimeout ? (this.repeats[id] ?? 0) + 1 : 0;
+    this.repeats[id] = same;
+    if (same === this.maxRepeats) this.report('timeouts-vary', [id], term, 0);
   }
 
   private checkLeader({ id, term, conf, commit, log }: NodeView): void {
     const isVoter = conf.voters.includes(id) || conf.votersOutgoing.includes(id);
     // A node whose removal is stored but not committed may be elected, without its own vote (thesis 4.2.2).
-    const mayLead = isVoter || (this.countsStored && hasChangeAfter(log, commit));
+    const mayLead = isVoter || (this.usesLatestConfig && hasChangeAfter(log, commit));
     if (mayLead && isQuorum(conf, (voter) => voter === id || this.votes.get(pairKey(term, voter)) === id)) return;
     this.report('elected-by-quorum', [id], term, 0);
   }

@@ -34,7 +34,7 @@ const end = ({ base, hashes }: Shadow): Index => base + hashes.length - 1;
 const key = (index: Index, term: Term): number => index * 1_048_576 + term;
 
 export class Invariants {
-  private readonly shadows = new Map<NodeId, Shadow>();
+  private readonly logHashes = new Map<NodeId, Shadow>();
   private readonly leaders = new Map<Term, NodeId>();
   /** Prefix fingerprint by (index, term). */
   private readonly prefixes = new Map<number, number>();
@@ -42,7 +42,7 @@ export class Invariants {
   /** What was applied at an index, by anybody first. */
   private readonly applied: (Committed | undefined)[] = [];
   /** Ascending by term. */
-  private readonly heights: Height[] = [];
+  private readonly commitPoints: Height[] = [];
   private found: Finding[] = [];
 
   /** Compares one node after an event with what it was before; gives what was broken by it. `logFrom`: see NodeDelta.log; 0 = unchanged. */
@@ -56,7 +56,7 @@ export class Invariants {
   }
 
   forget(node: NodeId): void {
-    this.shadows.delete(node);
+    this.logHashes.delete(node);
   }
 
   private report(property: PropertyName, nodes: readonly NodeId[], term: Term, index: Index): void {
@@ -64,7 +64,7 @@ export class Invariants {
   }
 
   private checkLog(before: NodeView, after: NodeView, from: Index): void {
-    const shadow = this.shadow(after.id);
+    const shadow = this.hashesOf(after.id);
     this.rebase(shadow, after.log);
     const leads = before.state === 'StateLeader' && after.state === 'StateLeader' && before.term === after.term;
     if (leads && from <= lastIndexOf(before.log)) this.report('leader-append-only', [after.id], after.term, from);
@@ -100,9 +100,9 @@ export class Invariants {
     const other = this.leaders.get(node.term);
     if (other === undefined) this.leaders.set(node.term, node.id);
     else if (other !== node.id) this.report('election-safety', [other, node.id], node.term, 0);
-    const height = this.heights.findLast((known) => known.term < node.term);
+    const height = this.commitPoints.findLast((known) => known.term < node.term);
     if (height === undefined) return;
-    const shadow = this.shadow(node.id);
+    const shadow = this.hashesOf(node.id);
     // What the leader's snapshot covers was committed, so it is there.
     if (height.index <= shadow.base) return;
     if (shadow.hashes[height.index - shadow.base] !== height.hash) this.report('leader-completeness', [node.id], node.term, height.index);
@@ -113,27 +113,27 @@ export class Invariants {
    * old leader may rightly lack an entry of an older term that a newer leader committed; figure 8 (e).)
    */
   private noteCommit(node: NodeView, from: Index): void {
-    const shadow = this.shadow(node.id);
+    const shadow = this.hashesOf(node.id);
     for (let index = Math.max(from, shadow.base) + 1; index <= Math.min(node.commit, end(shadow)); index++) {
       const hash = shadow.hashes[index - shadow.base];
       if (hash === undefined || this.committed[index] !== undefined) continue;
       this.committed[index] = { hash, term: node.term };
-      this.raise(node.term, index, hash);
+      this.noteCommitPoint(node.term, index, hash);
     }
   }
 
-  private raise(term: Term, index: Index, hash: number): void {
-    let at = this.heights.length;
-    while (at > 0 && (this.heights[at - 1] as Height).term > term) at--;
-    const known = at > 0 ? (this.heights[at - 1] as Height) : undefined;
+  private noteCommitPoint(term: Term, index: Index, hash: number): void {
+    let at = this.commitPoints.length;
+    while (at > 0 && (this.commitPoints[at - 1] as Height).term > term) at--;
+    const known = at > 0 ? (this.commitPoints[at - 1] as Height) : undefined;
     if (known?.term === term) {
       known.index = index;
       known.hash = hash;
-    } else this.heights.splice(at, 0, { term, index, hash });
+    } else this.commitPoints.splice(at, 0, { term, index, hash });
   }
 
   private checkApplied(node: NodeView, from: Index): void {
-    const shadow = this.shadow(node.id);
+    const shadow = this.hashesOf(node.id);
     for (let index = Math.max(from, shadow.base) + 1; index <= Math.min(node.applied, end(shadow)); index++) {
       const hash = shadow.hashes[index - shadow.base];
       if (hash === undefined) continue;
@@ -143,11 +143,11 @@ export class Invariants {
     }
   }
 
-  private shadow(node: NodeId): Shadow {
-    let shadow = this.shadows.get(node);
+  private hashesOf(node: NodeId): Shadow {
+    let shadow = this.logHashes.get(node);
     if (shadow === undefined) {
       shadow = { base: 0, hashes: [0] };
-      this.shadows.set(node, shadow);
+      this.logHashes.set(node, shadow);
     }
     return shadow;
   }

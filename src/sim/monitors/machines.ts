@@ -5,7 +5,7 @@ import { lastIndexOf } from '../log-view.ts';
 import { Monitor, type Observed, termAt } from './monitor.ts';
 
 export class Machines extends Monitor {
-  check({ before, after, input, output, lives }: Observed): void {
+  check({ before, after, input, output, isSameProcess }: Observed): void {
     const { beyondModel, damaged, lost } = after.faults;
     if (beyondModel || damaged || lost) return;
     const { id, term, commit, applied, log } = after;
@@ -15,7 +15,7 @@ export class Machines extends Monitor {
     if (after.health !== 'up') return;
     const ordered = log.snapshot.index <= commit && applied <= commit && commit <= lastIndexOf(log);
     for (const fact of output.facts) if (fact.type === 'SnapshotTaken') this.checkSnapshot(after, fact.snapshot.index);
-    if (!ordered || (lives && commit < before.commit)) this.report('indexes-ordered', [id], term, commit);
+    if (!ordered || (isSameProcess && commit < before.commit)) this.report('indexes-ordered', [id], term, commit);
     if (input.type === 'start' && !givesBack(before, after)) this.report('recovered', [id], term, before.durable.last.index);
   }
 

@@ -17,41 +17,41 @@ interface Since {
 
 export class Members extends Monitor {
   /** Ascending by index, as first seen. */
-  private readonly known: Since[] = [];
-  private readonly countsStored: boolean;
+  private readonly history: Since[] = [];
+  private readonly usesLatestConfig: boolean;
 
   constructor(findings: Finding[], { membership }: ClusterSetup) {
     super(findings);
-    this.countsStored = membership === 'paper';
+    this.usesLatestConfig = membership === 'paper';
   }
 
-  check({ before, after, output, lives }: Observed): void {
+  check({ before, after, output, isSameProcess }: Observed): void {
     for (const fact of output.facts) {
       if (fact.type === 'ConfApplied') this.compare(after, fact.index, fact.conf);
-      else if (fact.type === 'SnapshotInstalled') this.compareAfter(after, fact.snapshot.index);
+      else if (fact.type === 'SnapshotInstalled') this.compareSnapshot(after, fact.snapshot.index);
     }
     const from = output.node.log?.from ?? 0;
-    const leads = lives && before.state === 'StateLeader' && after.state === 'StateLeader' && before.term === after.term;
+    const leads = isSameProcess && before.state === 'StateLeader' && after.state === 'StateLeader' && before.term === after.term;
     if (leads && from > lastIndexOf(before.log)) this.checkProposed(after, from);
   }
 
   private compare(node: NodeView, index: Index, conf: ConfState): void {
     const text = textOf(conf);
-    const known = this.known.find((since) => since.index === index);
+    const known = this.history.find((since) => since.index === index);
     if (known !== undefined) {
       if (known.text !== text) this.report('same-members', [node.id], node.term, index);
       return;
     }
-    const place = this.known.findLastIndex((since) => since.index < index) + 1;
-    const previous = this.known[place - 1];
-    this.known.splice(place, 0, { index, conf, text });
+    const place = this.history.findLastIndex((since) => since.index < index) + 1;
+    const previous = this.history[place - 1];
+    this.history.splice(place, 0, { index, conf, text });
     if (previous !== undefined && !mustMeet(previous.conf, conf)) this.report('quorums-meet', [node.id], node.term, index);
   }
 
   /** A snapshot stands for all changes up to its index. While it was written, the core may have taken a newer one, and has the members of that. */
-  private compareAfter(node: NodeView, index: Index): void {
-    if (node.log.snapshot.index !== index || (this.countsStored && hasChangeAfter(node.log, index))) return;
-    const known = this.known.findLast((since) => since.index <= index);
+  private compareSnapshot(node: NodeView, index: Index): void {
+    if (node.log.snapshot.index !== index || (this.usesLatestConfig && hasChangeAfter(node.log, index))) return;
+    const known = this.history.findLast((since) => since.index <= index);
     // Changes of before anything was seen to change would be unknown; then there is nothing to compare with.
     if (known !== undefined && known.text !== textOf(node.conf)) this.report('same-members', [node.id], node.term, index);
   }

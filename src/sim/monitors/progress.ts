@@ -5,7 +5,7 @@ import type { NodeView } from '../frame.ts';
 import { lastIndexOf } from '../log-view.ts';
 import { type Finding, isExcused, Monitor, type Observed, termAt, type ViewOf } from './monitor.ts';
 
-export class Beliefs extends Monitor {
+export class ProgressMonitor extends Monitor {
   private readonly viewOf: ViewOf;
   private readonly maxInflight: number;
 
@@ -29,14 +29,14 @@ export class Beliefs extends Monitor {
       const then = before.progress[i];
       if (led && then !== undefined && then.id === now.id && then.match === now.match && then.next === now.next) continue;
       const back = led && then !== undefined && then.id === now.id && now.match < then.match;
-      if (back || now.match >= now.next || now.inflight > this.maxInflight || !this.isTrue(after, now)) {
+      if (back || now.match >= now.next || now.inflight > this.maxInflight || !this.isMatchCorrect(after, now)) {
         this.report('true-progress', [after.id, now.id], after.term, now.match);
       }
     }
   }
 
   /** A follower that has gone on to a newer term may since have lost what it had acknowledged in this one. */
-  private isTrue(leader: NodeView, { id, match }: ProgressView): boolean {
+  private isMatchCorrect(leader: NodeView, { id, match }: ProgressView): boolean {
     const peer = this.viewOf(id);
     if (match === 0 || peer === undefined || peer.term > leader.term) return true;
     if (isExcused(peer) || peer.health === 'stopped') return true;

@@ -1,7 +1,7 @@
 /** Places a received message after its sending. Raft's lines in etcd 3.4's text format have whole seconds, which hides that order. */
 import type { Fact, MemberId } from './facts.ts';
 import { between } from './lists.ts';
-import { type Member, type Members, renewed } from './members.ts';
+import { type Member, type Members, withUpdatedMembers } from './members.ts';
 import { MILLISECOND, type Micros } from './time.ts';
 
 /** Each pass follows a chain of messages at least one step further. A transfer with an election has five steps. */
@@ -66,5 +66,5 @@ export function inCausalOrder(members: Members): Members {
     }
   }
   const all = members.all.map((member) => ({ ...member, facts: lists.get(member) ?? [] }));
-  return renewed(members, all);
+  return withUpdatedMembers(members, all);
 }

@@ -4,7 +4,7 @@ import { between, firstFrom } from './lists.ts';
 import type { Member, Members } from './members.ts';
 import { type Micros, SECOND } from './time.ts';
 
-export interface Seen {
+export interface ConnectionEvent {
   readonly writer: Member;
   readonly fact: FactOf<'link-lost' | 'link-made'>;
 }
@@ -12,8 +12,8 @@ export interface Seen {
 const ENDINGS = new Set<Fact['type']>(['removed-for-good', 'fatal', 'out-of-range', 'signal', 'closing']);
 
 /** Of each member, in the order of time. */
-export function seenOf(members: Members): ReadonlyMap<Member, readonly Seen[]> {
-  const seen = new Map<Member, Seen[]>(members.all.map((member) => [member, []]));
+export function connectionEventsOf(members: Members): ReadonlyMap<Member, readonly ConnectionEvent[]> {
+  const seen = new Map<Member, ConnectionEvent[]>(members.all.map((member) => [member, []]));
   for (const writer of members.all) {
     const ends = writer.facts.filter(({ type }) => ENDINGS.has(type));
     for (const fact of writer.facts) {
@@ -29,7 +29,7 @@ export function seenOf(members: Members): ReadonlyMap<Member, readonly Seen[]> {
 }
 
 /** The connections that a member's end has closed and that did not come back, after one more line. */
-export function closedAfter(closed: readonly Seen[], next: Seen): readonly Seen[] {
+export function closedAfter(closed: readonly ConnectionEvent[], next: ConnectionEvent): readonly ConnectionEvent[] {
   const { fact, writer } = next;
   if (fact.type === 'link-made')
     return closed.some((each) => each.writer === writer) ? closed.filter((each) => each.writer !== writer) : closed;
@@ -39,7 +39,7 @@ export function closedAfter(closed: readonly Seen[], next: Seen): readonly Seen[
 }
 
 /** Most of those who were connected say so: one alone may have been removed, or have closed it itself. The dead say nothing. */
-export function isGone(closed: readonly Seen[], seen: readonly Seen[]): boolean {
+export function isGone(closed: readonly ConnectionEvent[], seen: readonly ConnectionEvent[]): boolean {
   const at = closed[0]?.fact.at;
   if (at === undefined) return false;
   const ended = closed.filter(({ fact }) => fact.type === 'link-lost' && fact.why === 'ended');

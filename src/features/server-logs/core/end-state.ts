@@ -1,7 +1,7 @@
 /** The state of the cluster when the logs end. What the lines leave open is reported as unknown. */
-import { hasLogAt, isAlive, isEndShown, livesOf, rangeAt, votersAt } from './diagnose/finding.ts';
+import { hasLogAt, isAlive, isEndShown, lifetimesOf, rangeAt, votersAt } from './diagnose/finding.ts';
 import type { Fact } from './facts.ts';
-import type { Life } from './lives.ts';
+import type { ProcessLifetime } from './lifetimes.ts';
 import type { Member } from './members.ts';
 import { type ObservedRun, shownMembers } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
@@ -20,7 +20,7 @@ export interface EndState {
 /** `doubtful`: others have lost contact since its last line. `unseen`: no line tells. */
 type Status = 'running' | 'down' | 'doubtful' | 'unseen';
 
-const lastFacts = (run: ObservedRun, member: Member): readonly Fact[] => livesOf(run, member).at(-1)?.facts ?? [];
+const lastFacts = (run: ObservedRun, member: Member): readonly Fact[] => lifetimesOf(run, member).at(-1)?.facts ?? [];
 const hasLogged = (run: ObservedRun, member: Member, type: Fact['type']): boolean =>
   lastFacts(run, member).some((fact) => fact.type === type);
 
@@ -29,14 +29,14 @@ const hasUnseenRemoval = (run: ObservedRun, end: Micros): boolean =>
   run.missing.length > 0 && votersAt(run, end).some((voter) => hasLogged(run, voter, 'removed-for-good'));
 
 function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
-  const life = livesOf(run, member).at(-1);
+  const lifetime = lifetimesOf(run, member).at(-1);
   const peers = run.members.all.filter((peer) => peer !== member);
   const contacts = peers.flatMap(({ facts }) => lastContact(run, facts, member) ?? []);
-  if (life?.to !== undefined) {
+  if (lifetime?.to !== undefined) {
     if (member.files.length === 0 && hasUnseenRemoval(run, end)) return 'doubtful';
     // Its log may end before its next start.
-    if (contacts.some(({ type, at }) => type === 'link-made' && at > (life.to ?? 0) + 10 * SECOND)) return 'unseen';
-    return member.files.length > 0 || isEndShown(run, member, life) ? 'down' : 'doubtful';
+    if (contacts.some(({ type, at }) => type === 'link-made' && at > (lifetime.to ?? 0) + 10 * SECOND)) return 'unseen';
+    return member.files.length > 0 || isEndShown(run, member, lifetime) ? 'down' : 'doubtful';
   }
   const lastLine = member.moments.at(-1) ?? 0;
   const losses = contacts.filter((fact) => 'why' in fact && fact.why !== 'own' && fact.at > lastLine);
@@ -50,8 +50,8 @@ function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
   // A quiet member runs if a connected peer would have logged its end. A peer that has started without reaching it speaks against that.
   const witnesses = peers
     .filter((peer) => hasLogAt(run, peer, end) && isAlive(run, peer, end - SECOND))
-    .flatMap((peer) => livesOf(run, peer).slice(-1));
-  const isConnected = ({ from, facts }: Life): boolean =>
+    .flatMap((peer) => lifetimesOf(run, peer).slice(-1));
+  const isConnected = ({ from, facts }: ProcessLifetime): boolean =>
     (lastContact(run, facts, member)?.type ?? (Number.isFinite(from) ? undefined : 'link-made')) === 'link-made';
   // Former peers do not contact a forced member.
   const isRecent = lastLine >= end - 2 * SECOND && (hasLogged(run, member, 'forced') || witnesses.every(({ from }) => from <= lastLine));
@@ -87,9 +87,9 @@ export function endStateOf(run: ObservedRun): EndState {
   const isListed = run.voters.some(({ fact }) => fact !== undefined);
   const size = isListed ? voters.length : Math.max(3, voters.length);
   const count = (some: readonly Member[]): number => some.filter((member) => voters.includes(member)).length;
-  const [running, reign] = [having('running'), run.reigns.at(-1)];
+  const [running, period] = [having('running'), run.leaderPeriods.at(-1)];
   const without = [...having('down'), ...running.filter((member) => followedBy(run, member) === null)];
-  const followers = running.filter((member) => followedBy(run, member) === reign?.leader);
+  const followers = running.filter((member) => followedBy(run, member) === period?.leader);
   const doubts = [...without, ...having('doubtful')];
   const isDisputed = running.some(
     (member) =>
@@ -98,8 +98,8 @@ export function endStateOf(run: ObservedRun): EndState {
       termOf(member) > Math.max(...followers.map(termOf)),
   );
   const leader =
-    reign?.leader && followers.length > 0 && !isDisputed && !doubts.includes(reign.leader) && 2 * count(doubts) < size
-      ? reign.leader
+    period?.leader && followers.length > 0 && !isDisputed && !doubts.includes(period.leader) && 2 * count(doubts) < size
+      ? period.leader
       : undefined;
   // A silent member that leads its own cluster may be a second leader.
   const hasUnseenLeader = having('unseen').some(
@@ -110,7 +110,7 @@ export function endStateOf(run: ObservedRun): EndState {
       member === leader ||
       (run.recoveries.length > 0 && !voters.includes(member) && running.includes(member) && followedBy(run, member) === member),
   );
-  const isLost = reign !== undefined && reign.leader === undefined && !reign.isUnknown;
+  const isLost = period !== undefined && period.leader === undefined && !period.isUnknown;
   const isAllSeen = having('doubtful', 'unseen').length === 0;
   // If members belong to different clusters, the voters of one say nothing about the leader of the other.
   const isSplit = hasUnseenRemoval(run, end) || running.some((member) => hasLogged(run, member, 'other-cluster'));
@@ -122,7 +122,7 @@ export function endStateOf(run: ObservedRun): EndState {
   return {
     state: leaders.length > 0 ? 'leader' : hasNone ? 'no-leader' : 'unknown',
     leaders: labels(leaders),
-    since: hasNone && isLost ? (rangeAt(run, reign.from)?.to ?? reign.from) : undefined,
+    since: hasNone && isLost ? (rangeAt(run, period.from)?.to ?? period.from) : undefined,
     running: labels(running),
     down: labels(having('down')),
     unknown: labels(shownMembers(run).filter((member) => !having('running', 'down').includes(member))),

@@ -1,8 +1,8 @@
 /** The sequence of events in a report. */
-import { type Finding, livesOf, rangeAt } from './diagnose/finding.ts';
+import { type Finding, lifetimesOf, rangeAt } from './diagnose/finding.ts';
 import { type Fact, isMemoryKill, type Place, placeOf } from './facts.ts';
 import { learnersOf } from './learners.ts';
-import { type Ending, isExit, isStart, type TimeRange } from './lives.ts';
+import { type Ending, isExit, isStart, type TimeRange } from './lifetimes.ts';
 import type { Member } from './members.ts';
 import { type DurationRange, durationRangeOf } from './precision.ts';
 import { type ObservedRun, written } from './run.ts';
@@ -58,7 +58,7 @@ export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readon
     return { type: 'no-leader', ...happened(from, after, proof[0]), range: rangeAt(run, from), ...durationOf(run, from, to) };
   });
   const processes = run.members.all.flatMap((member) =>
-    livesOf(run, member).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [
+    lifetimesOf(run, member).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [
       ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', ...happened(from, member, facts[0]) } as const] : []),
       ...(to === undefined || how === undefined
         ? []
@@ -98,10 +98,10 @@ function learnerEvents(run: ObservedRun): readonly ReportedEvent[] {
 }
 
 /** A leader's change to follower while its process runs. */
-function stepDownsOf({ members, lives }: ObservedRun): readonly ReportedEvent[] {
+function stepDownsOf({ members, lifetimes }: ObservedRun): readonly ReportedEvent[] {
   const events: ReportedEvent[] = [];
   for (const [i, member] of members.all.entries()) {
-    for (const { facts } of lives[i] ?? []) {
+    for (const { facts } of lifetimes[i] ?? []) {
       let [isLeader, isCutOff] = [false, false];
       for (const fact of facts) {
         // Only a leader checks the quorum, also one that was elected before its log begins.

@@ -2,7 +2,7 @@
 import type { Fact, Settings } from './facts.ts';
 import { DATABASE_DAMAGE, DISK_FAILURE, hostOf, INCONSISTENCY, START_FAILURES, WAL_DAMAGE } from './read/values.ts';
 import type { ReadLogs } from './reader.ts';
-import { type Kind, SHAPES } from './shapes.ts';
+import { type FieldKind, SHAPES } from './shapes.ts';
 
 /** Of a process's last words: what the diagnoses know, and nothing that its author may have put between. */
 const REASONS = [
@@ -37,7 +37,7 @@ export function neutral(logs: ReadLogs): ReadLogs {
     ...(rest.host === undefined ? {} : { host: host(rest.host) }),
     cluster: new Map([...cluster].map(([one, at]) => [name(one), address(at)])),
   });
-  const changes: Partial<Record<Exclude<Kind, readonly string[]>, (value: never) => unknown>> = {
+  const changes: Partial<Record<Exclude<FieldKind, readonly string[]>, (value: never) => unknown>> = {
     id,
     name,
     host,
@@ -47,7 +47,7 @@ export function neutral(logs: ReadLogs): ReadLogs {
   };
   const factOf = (fact: Fact): Fact => {
     const own: Record<string, unknown> = { ...fact, by: fact.by === undefined ? undefined : writer(fact.by) };
-    for (const [field, kind] of Object.entries<Kind>(SHAPES[fact.type])) {
+    for (const [field, kind] of Object.entries<FieldKind>(SHAPES[fact.type])) {
       const change = typeof kind === 'string' ? changes[kind] : undefined;
       if (change !== undefined && own[field] !== undefined) own[field] = change(own[field] as never);
     }

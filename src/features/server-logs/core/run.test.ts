@@ -113,7 +113,7 @@ describe('what happened', () => {
         zap(12, `raft.node: ${C} elected leader ${C} at term 5`),
       ],
     });
-    expect(run.reigns.map(({ leader }) => leader?.label)).toEqual(['m1', undefined, 'm3']);
+    expect(run.leaderPeriods.map(({ leader }) => leader?.label)).toEqual(['m1', undefined, 'm3']);
     expect(codesOf(run)).toEqual(['leader-died']);
   });
 

@@ -2,14 +2,14 @@
 import type { LinkTrouble, Role, Statement, TlsProblem } from './facts.ts';
 
 /** A list: one of these words. */
-export type Kind = 'number' | 'flag' | 'id' | 'ids' | 'name' | 'address' | 'host' | 'text' | 'entry' | 'settings' | readonly string[];
+export type FieldKind = 'number' | 'flag' | 'id' | 'ids' | 'name' | 'address' | 'host' | 'text' | 'entry' | 'settings' | readonly string[];
 
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const TROUBLES: readonly LinkTrouble[] = ['ended', 'reset', 'silence', 'refused', 'unreachable', 'own', 'other', 'tls', 'no-network'];
 const TLS_PROBLEMS: readonly TlsProblem[] = ['expired', 'authority', 'name', 'usage', 'plaintext', 'rejected', 'other', 'not-allowed'];
 
 type Shapes = {
-  readonly [T in Statement['type']]: Readonly<Record<Exclude<keyof Extract<Statement, { readonly type: T }>, 'type'>, Kind>>;
+  readonly [T in Statement['type']]: Readonly<Record<Exclude<keyof Extract<Statement, { readonly type: T }>, 'type'>, FieldKind>>;
 };
 
 /** New ones come last: links count the types by their place. */

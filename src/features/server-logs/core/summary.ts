@@ -1,7 +1,7 @@
 /** An observed run in one plain object, as scripts read it and as recorded incidents are described. */
 import { rangeAt } from './diagnose/finding.ts';
 import { type DatedFinding, withLateLosses } from './late-losses.ts';
-import type { TimeRange } from './lives.ts';
+import type { TimeRange } from './lifetimes.ts';
 import type { Member } from './members.ts';
 import type { ObservedRun } from './run.ts';
 import { DAY, isoTime, type Micros, SECOND } from './time.ts';
@@ -27,7 +27,7 @@ export interface Summary {
 
 export function summaryOf(run: ObservedRun, findings: readonly DatedFinding[]): Summary {
   const timeOf = (at: Micros | undefined) => (at === undefined ? null : isoTime(at));
-  const ends = run.members.all.flatMap((member, i) => endsOf(run, member, run.lives[i] ?? []));
+  const ends = run.members.all.flatMap((member, i) => endsOf(run, member, run.lifetimes[i] ?? []));
   return {
     elections: run.elections.map(({ at, term, winner, votes }) => ({
       t: isoTime(at),
@@ -50,10 +50,10 @@ export function summaryOf(run: ObservedRun, findings: readonly DatedFinding[]): 
   };
 }
 
-function endsOf(run: ObservedRun, { label, files }: Member, lives: ObservedRun['lives'][number]) {
-  return lives.flatMap(({ to, range, how }, i) => {
+function endsOf(run: ObservedRun, { label, files }: Member, lifetimes: ObservedRun['lifetimes'][number]) {
+  return lifetimes.flatMap(({ to, range, how }, i) => {
     if (to === undefined || how === undefined) return [];
-    const back = lives[i + 1]?.from;
+    const back = lifetimes[i + 1]?.from;
     const isBackUndated = files.length === 0 && isEndFoundOnReturn(run, to, back);
     return [{ member: label, gone: to, range, how, back: isBackUndated ? undefined : back }];
   });

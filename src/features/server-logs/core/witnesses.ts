@@ -7,10 +7,10 @@ import { type Micros, SECOND } from './time.ts';
 const RECONNECTION = 5 * SECOND;
 
 /** Returns the start of the process with a log that has been running the longest at `at`; undefined if none is running. */
-function watchedSince({ members, lives }: ObservedRun, at: Micros): Micros | undefined {
+function watchedSince({ members, lifetimes }: ObservedRun, at: Micros): Micros | undefined {
   const starts = members.all.flatMap(({ files }, i) => {
-    const life = files.length === 0 ? undefined : latestAt(lives[i] ?? [], at, ({ from }) => from);
-    return life !== undefined && (life.to === undefined || at < life.to) ? [life.from] : [];
+    const lifetime = files.length === 0 ? undefined : latestAt(lifetimes[i] ?? [], at, ({ from }) => from);
+    return lifetime !== undefined && (lifetime.to === undefined || at < lifetime.to) ? [lifetime.from] : [];
   });
   return starts.length === 0 ? undefined : Math.min(...starts);
 }

@@ -9,7 +9,7 @@ import { RecordedStage, RecordingHead, RecordingScreen, RecordingViews, useRecor
 import { useFrame, useSessionState } from '#ui/session-context.tsx';
 import type { ObservedFrames, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { frameTimeText, recordingOf, saidText } from '../view/index.ts';
+import { frameText, frameTimeText, recordingOf } from '../view/index.ts';
 import { ReportCrumbs } from './crumbs.tsx';
 import { Evidence } from './evidence.tsx';
 import { lineName, loadFrames, useIncident } from './incident.ts';
@@ -97,7 +97,7 @@ function Caption({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>)
   const playing = useSessionState((state) => state.playing);
   const frame = observed.frames[number];
   if (frame === undefined) return null;
-  const sentence = saidText(text, frame);
+  const sentence = frameText(text, frame);
   return (
     <>
       <p>

@@ -1,7 +1,7 @@
 /** An incident in words, and its timeline. */
 
 export { markdownOf } from './markdown.ts';
-export { frameTimeText, recordingOf, saidText } from './recording.ts';
+export { frameText, frameTimeText, recordingOf } from './recording.ts';
 export {
   accountCells,
   caveats,

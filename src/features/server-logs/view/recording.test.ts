@@ -4,14 +4,14 @@ import { observedFrames, reportOf } from '../core/index.ts';
 import { logsOf, runOf } from '../core/lines.testkit.ts';
 import { LEADER_CRASHED } from '../core/read/trace.testkit.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { recordingOf, saidText } from './recording.ts';
+import { frameText, recordingOf } from './recording.ts';
 import { withNames } from './sentences.ts';
 
 test('a vote that is denied is no member that refuses to start', () => {
   const words = LOGS_WORDS.en;
   const says = { who: 'm3', other: 'm4', term: 5 };
-  expect(saidText(words, { says: { ...says, what: 'denied' } })).toBe('m3 learns that m4 denies its vote.');
-  expect(saidText(words, { says: { ...says, what: 'refused' } })).toBe('m3 refused to start.');
+  expect(frameText(words, { says: { ...says, what: 'denied' } })).toBe('m3 learns that m4 denies its vote.');
+  expect(frameText(words, { says: { ...says, what: 'refused' } })).toBe('m3 refused to start.');
   // One word, one meaning.
   const { line, event } = words.serverLogs;
   expect(Object.keys(line).filter((what) => what in event.ended)).toEqual([]);

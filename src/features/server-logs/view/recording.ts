@@ -1,18 +1,18 @@
 /** The frames of an observed run with their sentences, as a run that can be looked at. */
 import { type ClusterSetup, DEFAULT_SETUP, type Frame } from '#sim';
-import type { Micros, ObservedFrame, ObservedFrames, Report, Said } from '../core/index.ts';
+import type { Micros, ObservedFrame, ObservedFrames, Report, StepDescription } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 import { capitalized, fineClockOf, memberName } from './sentences.ts';
 
 /** What a frame tells, sentence by sentence. */
-export function saidText(
+export function frameText(
   text: IncidentText,
   { says, then = [] }: Pick<ObservedFrame, 'says'> & Partial<Pick<ObservedFrame, 'then'>>,
 ): string {
   return text.serverLogs.sentences([says, ...then].map((each) => capitalized(text, sentenceOf(text, each))));
 }
 
-function sentenceOf(text: IncidentText, said: Said): string {
+function sentenceOf(text: IncidentText, said: StepDescription): string {
   const { line, trace, event, entries } = text.serverLogs;
   const { what, term, first = 0, last = 0 } = said;
   const [who, other] = [memberName(text, said.who), memberName(text, said.other)];
@@ -79,7 +79,7 @@ export function recordingOf(
     frames: frames.map((frame) => ({
       ...frame,
       links: cuts.flatMap((cut) => (cut.frames.has(frame) ? cut.links : [])),
-      told: `${frameTimeText(report, begin, frame)} ${saidText(text, frame)}`,
+      told: `${frameTimeText(report, begin, frame)} ${frameText(text, frame)}`,
     })),
   };
 }

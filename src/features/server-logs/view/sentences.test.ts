@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { observedFrames, observedRun, reportOf } from '../core/index.ts';
 import { A, B, C, logsOf, zap } from '../core/lines.testkit.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockOf, findingText, saidText } from './index.ts';
+import { clockOf, findingText, frameText } from './index.ts';
 
 function headline(files) {
   const report = reportOf(logsOf(files));
@@ -29,7 +29,7 @@ test.each([
   ['MsgVoteResp', false],
 ])('a step says whether %s is a pre-vote', (type, isPre) => {
   const { frames } = observedFrames(observedRun(logsOf({ 'm1.log': [zap(1, `${A} received ${type} from ${B} at term 3`)] })));
-  expect(saidText(LOGS_WORDS.en, frames.at(-1)).includes('pre-vote')).toBe(isPre);
+  expect(frameText(LOGS_WORDS.en, frames.at(-1)).includes('pre-vote')).toBe(isPre);
 });
 
 test.each([

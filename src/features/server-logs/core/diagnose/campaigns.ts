@@ -66,7 +66,7 @@ interface InVain {
 }
 
 /** `isHeard`: some member that hears the leader refuses most of them, but not all do. */
-export function campaignsInVain(run: ObservedRun, found: readonly Finding[], isHeard: boolean): ReturnType<Diagnosis> {
+export function failedCampaigns(run: ObservedRun, found: readonly Finding[], isHeard: boolean): ReturnType<Diagnosis> {
   // To those of another cluster it cannot speak.
   if (explains(found, 'cluster-id-mismatch', 'tls-refused')) return undefined;
   // Who asks those that stand still is not cut off.

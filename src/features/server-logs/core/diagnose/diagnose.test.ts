@@ -66,7 +66,7 @@ test('after a power cut all members were down, and ended when the last one did',
   });
   const run = runOf(files);
   expect(diagnose(run)[0]).toMatchObject({ code: 'quorum-lost', count: 3, members: [{ label: 'm1' }, { label: 'm2' }, { label: 'm3' }] });
-  expect(run.lives.map(([life]) => ((life?.to ?? 0) - NOON) / SECOND)).toEqual([20, 20, 20]);
+  expect(run.lifetimes.map(([lifetime]) => ((lifetime?.to ?? 0) - NOON) / SECOND)).toEqual([20, 20, 20]);
 });
 
 test('a member that ends again and again is told, though the leader stays', () => {
@@ -88,7 +88,7 @@ test('where only warnings are written, a leader is known by its late heartbeats'
     'm2.log': [warn(0, START), lost(8, B, A)],
     'm3.log': [warn(0, START), lost(8, C, A)],
   });
-  expect(run.reigns).toEqual([]);
+  expect(run.leaderPeriods).toEqual([]);
   expect(codesOf(run)).toEqual(['leader-died']);
 });
 
@@ -187,7 +187,7 @@ test('who was dead itself is no witness that a leader lived', () => {
     'm2.log': started(30, 'm2', B, 2),
     'm3.log': [lost(8, C, B), lost(12, C, A), zap(40, 'apply request took too long')],
   });
-  expect(runOf(files).lives[0]?.map(({ how }) => how)).toEqual(['killed']);
+  expect(runOf(files).lifetimes[0]?.map(({ how }) => how)).toEqual(['killed']);
   expect(codesOf(runOf(files))[0]).toBe('quorum-lost');
 });
 
@@ -222,7 +222,7 @@ test('a member without a log that was paused for long closes old connections and
   const wakes = (id: string) => [made(40, id), lost(40.1, id, C), made(40.13, id), zap(60, 'apply request took too long')];
   const { 'm3.log': _, ...others } = withLines(HEALTHY, { 'm1.log': wakes(A), 'm2.log': wakes(B) });
   const run = runOf(others);
-  expect(run.lives.flat().filter(({ how }) => how !== undefined)).toEqual([]);
+  expect(run.lifetimes.flat().filter(({ how }) => how !== undefined)).toEqual([]);
   expect(codesOf(run)).toEqual([]);
 });
 

@@ -2,7 +2,7 @@
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { type Micros, SECOND } from '../time.ts';
-import { covers, type Diagnosis, isAlive, livesOf } from './finding.ts';
+import { covers, type Diagnosis, isAlive, lifetimesOf } from './finding.ts';
 
 export const halfOpenLink: Diagnosis = (run) => {
   for (const member of run.members.all) {
@@ -34,5 +34,5 @@ function hasNoticed({ facts }: Member, from: Micros, to: Micros): boolean {
 }
 
 function restarts(run: ObservedRun, member: Member, from: Micros, to: Micros): boolean {
-  return livesOf(run, member).some((life) => life.from > from && life.from <= to + 10 * SECOND);
+  return lifetimesOf(run, member).some((lifetime) => lifetime.from > from && lifetime.from <= to + 10 * SECOND);
 }

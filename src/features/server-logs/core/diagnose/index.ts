@@ -9,7 +9,7 @@ import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
 import { dataInconsistent } from './data-inconsistent.ts';
 import { diskStalled } from './disk-stalled.ts';
-import { type Code, type Diagnosed, type Finding, livesOf, rangeAt, unseenAt } from './finding.ts';
+import { type Code, type Diagnosed, type Finding, lifetimesOf, rangeAt, unseenAt } from './finding.ts';
 import { halfOpenLink } from './half-open-link.ts';
 import { healthyStart } from './healthy-start.ts';
 import { statusOf } from './lasting.ts';
@@ -93,8 +93,8 @@ const isLab = ({ end }: ObservedRun): boolean => end < DAY;
 function withMemoryKills(run: ObservedRun, { members, proof }: Diagnosed): Pick<Finding, 'memoryKills' | 'proof'> | undefined {
   const lines = new Set(proof.filter(isMemoryKill));
   const kills = members.flatMap((member) => {
-    const life = livesOf(run, member).find((each) => each.proof.some((fact) => lines.has(fact)));
-    return life?.to === undefined ? [] : [{ member: member.label, at: life.to, line: life.proof.slice(0, 1) }];
+    const lifetime = lifetimesOf(run, member).find((each) => each.proof.some((fact) => lines.has(fact)));
+    return lifetime?.to === undefined ? [] : [{ member: member.label, at: lifetime.to, line: lifetime.proof.slice(0, 1) }];
   });
   if (kills.length === 0) return undefined;
   return {

@@ -4,7 +4,7 @@ import { largest } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { type Micros, SECOND } from '../time.ts';
-import { type Code, type Finding, factsOf, livesOf, votersAt } from './finding.ts';
+import { type Code, type Finding, factsOf, lifetimesOf, votersAt } from './finding.ts';
 
 /** The member may run and serve although the fault remains. */
 const LATENT = new Set<Code>(['data-inconsistent', 'state-went-back', 'started-empty']);
@@ -38,10 +38,10 @@ export const lastLineOf = ({ from, proof }: Finding): Micros => Math.max(from, l
 function isRepaired(run: ObservedRun, finding: Finding, member: Member): boolean {
   const isLatent = LATENT.has(finding.code) || finding.code === 'cluster-restored';
   const since = isLatent && finding.code !== 'started-empty' ? finding.from : lastLineOf(finding);
-  const later = livesOf(run, member).filter((life) => factsOf(life, 'published').some(({ at }) => at > since));
+  const later = lifetimesOf(run, member).filter((lifetime) => factsOf(lifetime, 'published').some(({ at }) => at > since));
   const oldIds = new Set(member.facts.flatMap(({ at, by }) => (at <= since ? [by] : [])));
-  const isRenewed = later.some((life) =>
-    factsOf(life, 'raft-start').some(({ at, by, isRestored }) => at > since && (isRestored || !oldIds.has(by))),
+  const isRenewed = later.some((lifetime) =>
+    factsOf(lifetime, 'raft-start').some(({ at, by, isRestored }) => at > since && (isRestored || !oldIds.has(by))),
   );
   if (isLatent ? isRenewed : later.some(({ to, how }) => to === undefined || how === 'stopped' || how === 'killed')) return true;
   return finding.code !== 'member-removed' && votersAt(run, finding.from).includes(member) && !votersAt(run, run.end).includes(member);

@@ -22,7 +22,7 @@ import {
 } from './finding.ts';
 
 export const leaderCutOff: Diagnosis = (run, earlier) => {
-  const cuts = written(run, 'network').filter(({ fact }) => !fact.connected && run.reigns.some((reign) => reign.fact === fact));
+  const cuts = written(run, 'network').filter(({ fact }) => !fact.connected && run.leaderPeriods.some((period) => period.fact === fact));
   const found = [...written(run, 'no-quorum'), ...cuts].flatMap(({ member, fact }) => {
     if (member === undefined || fact.at < run.settledAt) return [];
     const voters = votersAt(run, fact.at);

@@ -1,6 +1,6 @@
 /** A member was cut off from all others, or only from the leader, while the cluster kept its leader. */
 import { written } from '../run.ts';
-import { campaignsInVain } from './campaigns.ts';
+import { failedCampaigns } from './campaigns.ts';
 import type { Diagnosis } from './finding.ts';
 import { unheardMember } from './unheard-member.ts';
 
@@ -13,7 +13,7 @@ const withoutNetwork: Diagnosis = (run) => {
   return member && { from, onset: from, to: proof.at(-1)?.at, members: [member], count: 1, isLikely: true, proof };
 };
 
-export const linkCut: Diagnosis = (run, found) => campaignsInVain(run, found, true) ?? unheardMember(true)(run, found);
+export const linkCut: Diagnosis = (run, found) => failedCampaigns(run, found, true) ?? unheardMember(true)(run, found);
 
 export const memberCutOff: Diagnosis = (run, found) =>
-  campaignsInVain(run, found, false) ?? withoutNetwork(run, found) ?? unheardMember(false)(run, found);
+  failedCampaigns(run, found, false) ?? withoutNetwork(run, found) ?? unheardMember(false)(run, found);

@@ -2,7 +2,7 @@
 
 import type { Fact } from '../facts.ts';
 import { learnersOf } from '../learners.ts';
-import { isStart } from '../lives.ts';
+import { isStart } from '../lifetimes.ts';
 import type { Member } from '../members.ts';
 import { isRecovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
@@ -90,7 +90,7 @@ function withoutVoters(run: ObservedRun): Diagnosed | undefined {
   if (news[0] !== undefined)
     return { from: news[0].at, members: [...new Set([...removed, ...added])], how: howOf(removed, added), proof: news };
   const [own] = written(run, 'removed-for-good');
-  if (own === undefined || run.lives.flat().some((life) => life.how === 'removed' && isStart(life.facts))) return undefined;
+  if (own === undefined || run.lifetimes.flat().some((lifetime) => lifetime.how === 'removed' && isStart(lifetime.facts))) return undefined;
   return { from: own.fact.at, members: listed(own.member), how: 'removed', proof: [own.fact] };
 }
 

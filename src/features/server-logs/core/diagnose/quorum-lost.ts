@@ -16,7 +16,7 @@ import {
   isAlive,
   isEndShown,
   leaderAt,
-  livesOf,
+  lifetimesOf,
   pendingVoters,
   silenceBefore,
   stoodStill,
@@ -37,8 +37,8 @@ export const quorumLost: Diagnoses = (run, found) => {
   return outages.length > 0 ? outages.slice(-MAX_OUTAGES) : [unanswered(run, found) ?? []].flat();
 };
 
-const nextLeaderAt = ({ reigns }: ObservedRun, at: Micros): Micros | undefined =>
-  reigns.find(({ from, leader }) => from > at && leader !== undefined)?.from;
+const nextLeaderAt = ({ leaderPeriods }: ObservedRun, at: Micros): Micros | undefined =>
+  leaderPeriods.find(({ from, leader }) => from > at && leader !== undefined)?.from;
 
 /** A new voter raised the majority, and the leader stepped down because that voter had not joined. */
 function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
@@ -59,7 +59,7 @@ function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
 /** A member restarts and reaches nobody, and the logs of the others end before its start, as after a power cut. */
 function* aloneAfterStart(run: ObservedRun): Generator<Diagnosed> {
   for (const member of run.members.all) {
-    const { from = 0, facts = [], to } = livesOf(run, member).at(-1) ?? {};
+    const { from = 0, facts = [], to } = lifetimesOf(run, member).at(-1) ?? {};
     const [waiting] = factsOf({ facts }, 'unpublished');
     if (waiting === undefined || to !== undefined || facts.some(({ type }) => type === 'follows')) continue;
     const voters = votersAt(run, from);
@@ -79,14 +79,14 @@ function* gone(run: ObservedRun): Generator<Diagnosed> {
   if (run.voters[0]?.fact === undefined && cuts.length === 0 && written(run, 'asked').length === 0) return;
   const ends = [
     ...cuts,
-    ...run.lives.flatMap((lives) =>
-      lives.flatMap(({ to, how }) => (to === undefined || to < run.settledAt || how === 'removed' ? [] : [to])),
+    ...run.lifetimes.flatMap((lifetimes) =>
+      lifetimes.flatMap(({ to, how }) => (to === undefined || to < run.settledAt || how === 'removed' ? [] : [to])),
     ),
   ];
   // The end of a process that nobody saw is only known to follow its last line.
   const unseen = new Set([
     ...cuts,
-    ...run.lives.flat().flatMap(({ to, how, proof }) => (how === 'killed' && proof.length === 0 ? [to] : [])),
+    ...run.lifetimes.flat().flatMap(({ to, how, proof }) => (how === 'killed' && proof.length === 0 ? [to] : [])),
   ]);
   let reported = Number.NEGATIVE_INFINITY;
   for (const at of ends.sort((a, b) => a - b)) {
@@ -97,16 +97,17 @@ function* gone(run: ObservedRun): Generator<Diagnosed> {
     if (voters.length === 1 && run.voters[0]?.fact === undefined) continue;
     if (awayAt(at).length === 0 || 2 * awayAt(at).length < voters.length) continue;
     // After a power cut more of them follow before one is back.
-    const firstBack = Math.min(...run.lives.flatMap((lives) => lives.flatMap(({ from }) => (from > at ? [from] : []))));
+    const firstBack = Math.min(...run.lifetimes.flatMap((lifetimes) => lifetimes.flatMap(({ from }) => (from > at ? [from] : []))));
     const away = awayAt(
       ends.findLast((end) => end >= at && end < firstBack && (end < at + TOGETHER || unseen.has(end) || unseen.has(at))) ?? at,
     );
-    const ended = away.flatMap((member) => livesOf(run, member).findLast(({ to }) => to !== undefined && to <= at) ?? []);
+    const ended = away.flatMap((member) => lifetimesOf(run, member).findLast(({ to }) => to !== undefined && to <= at) ?? []);
     const back = nextLeaderAt(run, at);
-    const isShown = (member: Member) => livesOf(run, member).some((life) => life.to !== undefined && isEndShown(run, member, life));
+    const isShown = (member: Member) =>
+      lifetimesOf(run, member).some((lifetime) => lifetime.to !== undefined && isEndShown(run, member, lifetime));
     const isLikely = cuts.length === 0 && !away.every(isShown);
     reported = back ?? Number.POSITIVE_INFINITY;
-    const proof = ended.flatMap((life) => life.proof.slice(0, 1));
+    const proof = ended.flatMap((lifetime) => lifetime.proof.slice(0, 1));
     const signals = back === undefined ? signalsToOnlyMember(run, voters, at) : undefined;
     yield { from: at, to: back, members: away, count: voters.length, isLikely, proof, ...signals };
   }
@@ -118,10 +119,10 @@ function signalsToOnlyMember(
   voters: readonly Member[],
   at: Micros,
 ): Pick<Diagnosed, 'detail' | 'stops' | 'proof'> | undefined {
-  const lives = voters.flatMap((voter) => livesOf(run, voter));
-  const last = lives.at(-1);
+  const lifetimes = voters.flatMap((voter) => lifetimesOf(run, voter));
+  const last = lifetimes.at(-1);
   if (voters.length !== 1 || last?.how !== 'stopped' || last.to !== at) return undefined;
-  const stops = lives.filter(({ how }) => how === 'stopped').reverse();
+  const stops = lifetimes.filter(({ how }) => how === 'stopped').reverse();
   return { detail: 'signal', stops: stops.length, proof: stops.flatMap(({ proof }) => proof.slice(0, 1)) };
 }
 
@@ -133,7 +134,7 @@ function* leaderStoodStill(run: ObservedRun): Generator<Diagnosed> {
     const isStill = isAlive(run, leader, from) && stoodStill(run, leader, from);
     if (gone.length === 0 || !isStill || 2 * (gone.length + 1) < voters.length) continue;
     const ended = gone.flatMap(
-      (member) => livesOf(run, member).findLast((life) => life.to !== undefined && life.to <= from)?.proof[0] ?? [],
+      (member) => lifetimesOf(run, member).findLast((lifetime) => lifetime.to !== undefined && lifetime.to <= from)?.proof[0] ?? [],
     );
     yield {
       from,

@@ -2,7 +2,7 @@
 import { isEmptyStart, type Recovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { MINUTE, SECOND } from '../time.ts';
-import { type Diagnosed, type Diagnosis, leaderAt, livesOf, votersAt, writersOf } from './finding.ts';
+import { type Diagnosed, type Diagnosis, leaderAt, lifetimesOf, votersAt, writersOf } from './finding.ts';
 
 /** The members of one recovery are started within this time. */
 const ONE_RECOVERY = 30 * MINUTE;
@@ -13,8 +13,8 @@ function latestOf(run: ObservedRun, all: readonly Recovery[]): Diagnosed | undef
   const from = starts[0]?.fact.at;
   if (from === undefined) return undefined;
   const members = run.members.all.filter((member) => writersOf(starts).includes(member));
-  const renewed = writersOf(written(run, 'raft-start').filter(({ fact }) => fact.at >= from && fact.term === 0));
-  const others = votersAt(run, from - SECOND).filter((member) => !members.includes(member) && !renewed.includes(member));
+  const withUpdatedMembers = writersOf(written(run, 'raft-start').filter(({ fact }) => fact.at >= from && fact.term === 0));
+  const others = votersAt(run, from - SECOND).filter((member) => !members.includes(member) && !withUpdatedMembers.includes(member));
   return { from, members, others, proof: starts.map(({ fact }) => fact) };
 }
 
@@ -25,8 +25,8 @@ export const clusterForced: Diagnosis = (run) => {
   const forced = latestOf(run, recoveriesBy(run, 'forced'));
   const [member] = forced?.members ?? [];
   if (forced === undefined || member === undefined) return undefined;
-  const left = (livesOf(run, member).findLast(({ to }) => to !== undefined && to < forced.from)?.to ?? forced.from) + SECOND;
-  const times = [left, ...run.reigns.map(({ from }) => from)].filter((at) => at >= left && at < forced.from);
+  const left = (lifetimesOf(run, member).findLast(({ to }) => to !== undefined && to < forced.from)?.to ?? forced.from) + SECOND;
+  const times = [left, ...run.leaderPeriods.map(({ from }) => from)].filter((at) => at >= left && at < forced.from);
   return { ...forced, detail: times.some((at) => forced.others?.some((other) => other === leaderAt(run, at))) ? 'behind' : undefined };
 };
 

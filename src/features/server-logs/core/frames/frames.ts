@@ -5,13 +5,13 @@ import { roundedLineTest } from '../precision.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
 import type { Micros } from '../time.ts';
 import { stepsOfLines } from './lines.ts';
-import type { Said, Step } from './step.ts';
+import type { LogStep, StepDescription } from './step.ts';
 import { stepsOfTrace } from './traced.ts';
 
 export interface ObservedFrame extends Frame {
-  readonly says: Said;
+  readonly says: StepDescription;
   /** What came of it. */
-  readonly then: readonly Said[];
+  readonly then: readonly StepDescription[];
   /** Undefined: the others' lines prove it. */
   readonly line: Place | undefined;
   /** Its line does not give the fraction of its second. */
@@ -46,7 +46,7 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
   let time = 0;
   const frames: ObservedFrame[] = [];
   const isRounded = roundedLineTest(run);
-  const add = (event: FrameEvent, { says, then = NONE, line }: Pick<Step, 'says' | 'then' | 'line'>) => {
+  const add = (event: FrameEvent, { says, then = NONE, line }: Pick<LogStep, 'says' | 'then' | 'line'>) => {
     const nothing = { links: NONE, calls: NONE, facts: NONE, violations: NONE, hash: 0 };
     const isTimeRounded = line !== undefined && isRounded(line);
     frames.push({ number: frames.length, time, isTimeRounded, event, nodes, flights, ...nothing, says, then, line });
@@ -75,7 +75,7 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
   }
   return { begin, isWhole: steps.length <= most, isTrace, frames };
 
-  function changed(view: NodeView, each: Pick<Step, 'node' | 'change'> | undefined): NodeView {
+  function changed(view: NodeView, each: Pick<LogStep, 'node' | 'change'> | undefined): NodeView {
     return each?.node === view.id ? { ...view, ...each.change?.(view), asOf: time } : view;
   }
 }

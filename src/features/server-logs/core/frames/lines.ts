@@ -4,42 +4,52 @@ import { type Fact, placeOf } from '../facts.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
 import { SECOND } from '../time.ts';
-import { processesOf } from './processes.ts';
-import { type Request, requestsOf } from './requests.ts';
-import { type Change, inTrueOrder, type Said, STATES, type Step, type Way, wayOf } from './step.ts';
+import { processStepsOf } from './processes.ts';
+import { type VoteExchange, voteExchangesOf } from './requests.ts';
+import {
+  inCausalOrder,
+  type LogStep,
+  type ObservedMessage,
+  observedMessage,
+  STATES,
+  type StepDescription,
+  type ViewChange,
+} from './step.ts';
 
-export function stepsOfLines(run: ObservedRun): readonly Step[] {
-  const cast = new Cast(run);
-  return inTrueOrder(
+export function stepsOfLines(run: ObservedRun): readonly LogStep[] {
+  const builder = new LineStepBuilder(run);
+  return inCausalOrder(
     shownMembers(run).map((member, i) =>
-      [...processesOf(run, member, i + 1), ...member.facts.flatMap((fact) => cast.stepOf(member, fact) ?? [])].sort((a, b) => a.at - b.at),
+      [...processStepsOf(run, member, i + 1), ...member.facts.flatMap((fact) => builder.stepOf(member, fact) ?? [])].sort(
+        (a, b) => a.at - b.at,
+      ),
     ),
   );
 }
 
-type Ways = Pick<Step, 'sends' | 'ends'>;
+type LineMessages = Pick<LogStep, 'sends' | 'ends'>;
 
 /** The members as nodes, and the messages between them. */
-class Cast {
+class LineStepBuilder {
   readonly #run: ObservedRun;
-  readonly #idOf: ReadonlyMap<Member | undefined, NodeId>;
-  readonly #ways: ReadonlyMap<Fact, Ways>;
+  readonly #nodeIds: ReadonlyMap<Member | undefined, NodeId>;
+  readonly #messages: ReadonlyMap<Fact, LineMessages>;
 
   constructor(run: ObservedRun) {
     this.#run = run;
-    this.#idOf = new Map(shownMembers(run).map((member, i) => [member, i + 1]));
-    this.#ways = this.#waysOf(requestsOf(run));
+    this.#nodeIds = new Map(shownMembers(run).map((member, i) => [member, i + 1]));
+    this.#messages = this.#messagesByLine(voteExchangesOf(run));
   }
 
   /** Undefined: the line changes nothing that can be seen. */
-  stepOf(member: Member, fact: Fact): Step | undefined {
+  stepOf(member: Member, fact: Fact): LogStep | undefined {
     const node = this.#node(member);
-    const ways = this.#ways.get(fact);
-    const step = (what: Said['what'], change?: Change, other?: Member, more?: Partial<Step>): Step => {
+    const messages = this.#messages.get(fact);
+    const step = (what: StepDescription['what'], change?: ViewChange, other?: Member, more?: Partial<LogStep>): LogStep => {
       const term = 'term' in fact ? fact.term : 0;
       const says = { what, who: member.label, other: other?.label ?? '', term };
       const then = 'pre' in fact && fact.pre ? [{ ...says, what: 'pre-vote' as const }] : [];
-      return { at: fact.at, node, line: placeOf(fact), says, then, change, ...ways, ...more };
+      return { at: fact.at, node, line: placeOf(fact), says, then, change, ...messages, ...more };
     };
     const of = (id: string) => this.#run.members.of(id);
     switch (fact.type) {
@@ -58,12 +68,12 @@ class Cast {
         if (leader === member) return undefined;
         const change = () => ({ lead: this.#node(leader), term: fact.term });
         if (leader === undefined && of(fact.was ?? '') === member) return step('no-longer-leads', change);
-        return step(leader === undefined ? 'lost-leader' : 'follows', change, leader, this.#silentLeader(leader, fact.term));
+        return step(leader === undefined ? 'lost-leader' : 'follows', change, leader, this.#leaderWithoutLog(leader, fact.term));
       }
       case 'campaign':
         return step('campaign');
       case 'asked':
-        return ways === undefined ? undefined : step(ways.sends === undefined ? 'unheard' : 'asked', undefined, of(fact.to));
+        return messages === undefined ? undefined : step(messages.sends === undefined ? 'unheard' : 'asked', undefined, of(fact.to));
       case 'answered': {
         const candidate = of(fact.candidate);
         const isVote = fact.answer === 'cast' && !fact.pre;
@@ -72,7 +82,7 @@ class Cast {
       case 'heard': {
         const from = of(fact.from);
         const id = this.#node(from);
-        const change: Change = ({ votes }) => ({ votes: [...votes.filter((vote) => vote.id !== id), { id, granted: fact.granted }] });
+        const change: ViewChange = ({ votes }) => ({ votes: [...votes.filter((vote) => vote.id !== id), { id, granted: fact.granted }] });
         return step(fact.granted ? 'granted' : 'denied', change, from);
       }
       case 'voters': {
@@ -100,20 +110,20 @@ class Cast {
   }
 
   #node(member: Member | undefined): NodeId {
-    return this.#idOf.get(member) ?? 0;
+    return this.#nodeIds.get(member) ?? 0;
   }
 
   /** Others follow it, so it leads, though its own log is missing. */
-  #silentLeader(leader: Member | undefined, term: Term): Partial<Step> {
+  #leaderWithoutLog(leader: Member | undefined, term: Term): Partial<LogStep> {
     if (leader === undefined || leader.files.length > 0) return {};
-    const change: Change = (view) => (view.term > term ? {} : { health: 'up', incarnation: 1, state: 'StateLeader', term });
+    const change: ViewChange = (view) => (view.term > term ? {} : { health: 'up', incarnation: 1, state: 'StateLeader', term });
     return { about: { node: this.#node(leader), change } };
   }
 
   /** The messages that a line sends or receives. */
-  #waysOf(requests: readonly Request[]): ReadonlyMap<Fact, Ways> {
-    const ways = new Map<Fact, Ways>();
-    const note = (fact: Fact, part: Ways) => ways.set(fact, { ...ways.get(fact), ...part });
+  #messagesByLine(requests: readonly VoteExchange[]): ReadonlyMap<Fact, LineMessages> {
+    const messages = new Map<Fact, LineMessages>();
+    const note = (fact: Fact, part: LineMessages) => messages.set(fact, { ...messages.get(fact), ...part });
     for (const request of requests) {
       const { asked, answered, heard } = request;
       // A missing line shows neither an arrival nor a loss, so no message is drawn.
@@ -121,24 +131,24 @@ class Cast {
         note(asked, {});
         continue;
       }
-      const there = this.#wayOf(request, asked, answered);
+      const there = this.#messageBetween(request, asked, answered);
       note(asked, { sends: [there] });
       note(answered, { ends: there });
       if (heard === undefined) continue;
-      const back = this.#wayOf(request, answered, heard);
+      const back = this.#messageBetween(request, answered, heard);
       note(answered, { sends: [back] });
       note(heard, { ends: back });
     }
-    return ways;
+    return messages;
   }
 
-  #wayOf({ from, to, asked }: Request, sent: Fact, arrived: Fact): Way {
+  #messageBetween({ from, to, asked }: VoteExchange, sent: Fact, arrived: Fact): ObservedMessage {
     const [candidate, voter] = [this.#node(from), this.#node(to)];
     const isAnswer = sent !== asked;
     const kind = asked.pre ? 'MsgPreVote' : 'MsgVote';
     const fields = isAnswer
       ? { from: voter, to: candidate, term: asked.term, reject: arrived.type === 'heard' && !arrived.granted }
       : { from: candidate, to: voter, term: asked.term, logTerm: asked.last.term, index: asked.last.index };
-    return wayOf(isAnswer ? `${kind}Resp` : kind, fields, { sentAt: sent.at, arrivedAt: arrived.at, seenFor: SECOND });
+    return observedMessage(isAnswer ? `${kind}Resp` : kind, fields, { sentAt: sent.at, arrivedAt: arrived.at, seenFor: SECOND });
   }
 }

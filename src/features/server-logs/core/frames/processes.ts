@@ -2,31 +2,31 @@
 import type { NodeId } from '#raft';
 import type { FrameEvent } from '#sim';
 import { placeOf } from '../facts.ts';
-import { isExit, isStart, type Life } from '../lives.ts';
+import { isExit, isStart, type ProcessLifetime } from '../lifetimes.ts';
 import type { Member } from '../members.ts';
 import type { ObservedRun } from '../run.ts';
-import type { Change, Said, Step } from './step.ts';
+import type { LogStep, StepDescription, ViewChange } from './step.ts';
 
 /** Of a member without a log only its ends are known. */
-export function processesOf(run: ObservedRun, member: Member, node: NodeId): readonly Step[] {
-  const lives = run.lives[run.members.all.indexOf(member)] ?? [];
+export function processStepsOf(run: ObservedRun, member: Member, node: NodeId): readonly LogStep[] {
+  const lifetimes = run.lifetimes[run.members.all.indexOf(member)] ?? [];
   const begin = run.members.all.reduce((least, { moments }) => Math.min(least, moments[0] ?? least), Number.POSITIVE_INFINITY);
-  const [first] = run.reigns;
+  const [first] = run.leaderPeriods;
   // Some processes, and their leader, are older than the logs.
   const led = first?.from === Number.NEGATIVE_INFINITY && first.leader === member;
-  return lives.flatMap((life, i) => {
-    const isOld = life.from === Number.NEGATIVE_INFINITY;
-    const start = startOf(member, node, isOld ? { ...life, from: begin } : life, i);
-    return [...start.map((step) => (isOld && led ? leading(step) : step)), ...endOf(member, node, life)];
+  return lifetimes.flatMap((lifetime, i) => {
+    const isOld = lifetime.from === Number.NEGATIVE_INFINITY;
+    const start = startOf(member, node, isOld ? { ...lifetime, from: begin } : lifetime, i);
+    return [...start.map((step) => (isOld && led ? leading(step) : step)), ...endOf(member, node, lifetime)];
   });
 }
 
-function leading(step: Step): Step {
+function leading(step: LogStep): LogStep {
   return { ...step, change: (view) => ({ ...step.change?.(view), state: 'StateLeader' }) };
 }
 
-function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: Life, place: number): readonly Step[] {
-  const says = (what: Said['what']): Said => ({ what, who: label, other: '', term: 0 });
+function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: ProcessLifetime, place: number): readonly LogStep[] {
+  const says = (what: StepDescription['what']): StepDescription => ({ what, who: label, other: '', term: 0 });
   // The others are connected to it again; what it does they do not say.
   if (files.length === 0) {
     return place === 0
@@ -35,7 +35,7 @@ function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: L
   }
   const [first] = facts;
   const start = facts.find((fact) => fact.type === 'raft-start');
-  const change: Change = ({ incarnation, term }) => ({
+  const change: ViewChange = ({ incarnation, term }) => ({
     health: how === 'refused' ? 'down' : 'up',
     incarnation: incarnation + 1,
     state: 'StateFollower',
@@ -48,11 +48,11 @@ function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: L
   return [{ at: from, node, line: first && placeOf(first), says: says(isStart(facts) ? 'started' : 'begin'), event, change }];
 }
 
-function endOf({ label }: Member, node: NodeId, { to, how, facts, proof: [line] }: Life): readonly Step[] {
+function endOf({ label }: Member, node: NodeId, { to, how, facts, proof: [line] }: ProcessLifetime): readonly LogStep[] {
   if (to === undefined || how === undefined) return [];
   const health = how === 'crashed' || how === 'refused' ? 'stopped' : 'down';
   const event: FrameEvent = { type: 'command', node, command: { type: 'crash', node }, note: undefined };
-  const change: Change = ({ incarnation }) => ({ health, incarnation: Math.max(1, incarnation), lead: 0, votes: [] });
+  const change: ViewChange = ({ incarnation }) => ({ health, incarnation: Math.max(1, incarnation), lead: 0, votes: [] });
   // After a signal it still hands over what it leads.
   const at = how === 'stopped' ? Math.max(to, facts.findLast((fact) => !isExit(fact))?.at ?? to) : to;
   const what = line !== undefined && isExit(line) ? 'exited' : how;

@@ -2,11 +2,11 @@
 import { message, type NodeId, type RaftState, type Term } from '#raft';
 import type { Flight, FrameEvent, NodeView } from '#sim';
 import type { Place, Role } from '../facts.ts';
-import type { Ending } from '../lives.ts';
+import type { Ending } from '../lifetimes.ts';
 import type { Micros } from '../time.ts';
 
 /** What a line says, for a sentence. Members are named as in the report. */
-export interface Said {
+export interface StepDescription {
   readonly what:
     | ('begin' | 'started' | Ending | Role | 'campaign' | 'asked' | 'unheard' | 'cast' | 'rejected' | 'ignored' | 'granted' | 'denied')
     | ('higher-term' | 'lower-term' | 'no-quorum' | 'follows' | 'lost-leader' | 'transfer' | 'members' | 'restored' | 'no-space')
@@ -31,28 +31,28 @@ export const STATES: Readonly<Record<Role, RaftState>> = {
   leader: 'StateLeader',
 };
 
-export type Change = (view: NodeView) => Partial<NodeView>;
+export type ViewChange = (view: NodeView) => Partial<NodeView>;
 
 /** A message between two lines; it gets its number when it is sent. */
-export interface Way {
+export interface ObservedMessage {
   id: number;
   readonly flight: Omit<Flight, 'id' | 'sentIn'>;
 }
 
-export interface Step {
+export interface LogStep {
   readonly at: Micros;
   readonly node: NodeId;
   readonly line: Place | undefined;
-  readonly says: Said;
+  readonly says: StepDescription;
   /** What came of it. */
-  readonly then?: readonly Said[];
+  readonly then?: readonly StepDescription[];
   /** Undefined: a line says something; nothing else is known to have happened. */
   readonly event?: FrameEvent | undefined;
-  readonly change?: Change | undefined;
+  readonly change?: ViewChange | undefined;
   /** What it tells of a member whose log is missing. */
-  readonly about?: { readonly node: NodeId; readonly change: Change } | undefined;
-  readonly sends?: readonly Way[] | undefined;
-  readonly ends?: Way | undefined;
+  readonly about?: { readonly node: NodeId; readonly change: ViewChange } | undefined;
+  readonly sends?: readonly ObservedMessage[] | undefined;
+  readonly ends?: ObservedMessage | undefined;
 }
 
 type Fields = Parameters<typeof message>;
@@ -65,19 +65,19 @@ interface Travel {
   readonly seenFor: Micros;
 }
 
-export function wayOf(type: Fields[0], fields: Fields[1], { sentAt, arrivedAt, seenFor }: Travel): Way {
+export function observedMessage(type: Fields[0], fields: Fields[1], { sentAt, arrivedAt, seenFor }: Travel): ObservedMessage {
   const isLost = arrivedAt === undefined;
   const fate = { status: isLost ? ('lost' as const) : ('flying' as const), lostBy: isLost ? ('cut' as const) : undefined };
   return { id: 0, flight: { message: message(type, fields), sentAt, due: arrivedAt ?? sentAt + seenFor, ...fate, copyOf: 0 } };
 }
 
 /** All together in the order of true time, each list in its own, and no effect before its cause. */
-export function inTrueOrder(lists: readonly (readonly Step[])[]): readonly Step[] {
+export function inCausalOrder(lists: readonly (readonly LogStep[])[]): readonly LogStep[] {
   const next = lists.map(() => 0);
-  const steps: Step[] = [];
-  const sent = new Set<Way>();
+  const steps: LogStep[] = [];
+  const sent = new Set<ObservedMessage>();
   for (;;) {
-    let best: Step | undefined;
+    let best: LogStep | undefined;
     let from = 0;
     let isBestFree = false;
     for (const [i, list] of lists.entries()) {

@@ -9,13 +9,13 @@ const MOST_OLD = 200;
 const MOST_ENTRIES = 3_000_000;
 
 export class TracedLogs {
-  #left: number;
+  #budget: number;
   readonly #logs = new Map<NodeId, LogView>();
   /** A leader's log only grows in its term. */
-  readonly #ofTerm = new Map<Term, LogView>();
+  readonly #leaderLogs = new Map<Term, LogView>();
 
   constructor(most = MOST_ENTRIES) {
-    this.#left = most;
+    this.#budget = most;
   }
 
   of(node: NodeId): LogView {
@@ -23,23 +23,23 @@ export class TracedLogs {
   }
 
   /** It has come to `last`. What a leader adds is of its own term. */
-  led(node: NodeId, term: Term, last: Index): void {
-    this.comesTo(node, last, term);
-    this.#ofTerm.set(term, this.of(node));
+  noteLeader(node: NodeId, term: Term, last: Index): void {
+    this.resize(node, last, term);
+    this.#leaderLogs.set(term, this.of(node));
   }
 
   /** It has taken what the leader has sent, and come to `last`. */
-  took(node: NodeId, { type, term, index, logTerm, entries }: TracedMessage, last: Index): void {
+  noteReceived(node: NodeId, { type, term, index, logTerm, entries }: TracedMessage, last: Index): void {
     if (type === 'MsgSnap') {
       if (last === entries) this.#logs.set(node, { ...emptyLog(), snapshot: { term: 0, index: last } });
       return;
     }
-    this.knows(node, index, logTerm);
-    const leaders = this.#ofTerm.get(term) ?? emptyLog();
+    this.noteTerm(node, index, logTerm);
+    const leaders = this.#leaderLogs.get(term) ?? emptyLog();
     const log = this.of(node);
     const end = Math.min(index + entries, last);
-    for (let from = index + 1; from <= end && this.#left > 0; from++) {
-      this.#left -= 1;
+    for (let from = index + 1; from <= end && this.#budget > 0; from++) {
+      this.#budget -= 1;
       const own = entryAt(log, from);
       if (own !== undefined && own.term === entryAt(leaders, from)?.term) continue;
       if (from <= lastIndexOf(log) + 1) this.#fold(node, from, entriesOf(leaders, from, end - from + 1));
@@ -48,9 +48,9 @@ export class TracedLogs {
   }
 
   /** The entry at `index` is of that term. */
-  knows(node: NodeId, index: Index, term: Term): void {
+  noteTerm(node: NodeId, index: Index, term: Term): void {
     const log = this.of(node);
-    if (entryAt(log, index)?.term !== 0 || term === 0 || this.#left <= 0) return;
+    if (entryAt(log, index)?.term !== 0 || term === 0 || this.#budget <= 0) return;
     // Before the first term there is none.
     const from = term === 1 ? log.snapshot.index + 1 : index;
     const known = Array.from({ length: index - from + 1 }, (_, i) => entryOf(from + i, entryAt(log, from + i)?.term || term));
@@ -58,18 +58,18 @@ export class TracedLogs {
   }
 
   /** So many of a node's log from `from` on, for a message. Those that the log does not have are of an unknown term. */
-  carried(node: NodeId, from: Index, count: number): readonly Entry[] {
-    const entries = this.#left > 0 ? entriesOf(this.of(node), from, count) : [];
-    this.#left -= entries.length;
+  entriesForMessage(node: NodeId, from: Index, count: number): readonly Entry[] {
+    const entries = this.#budget > 0 ? entriesOf(this.of(node), from, count) : [];
+    this.#budget -= entries.length;
     return entries;
   }
 
   /** Extends or truncates the log to `last`. Entries of unknown origin have the term 0. */
-  comesTo(node: NodeId, last: Index, term: Term = 0): void {
+  resize(node: NodeId, last: Index, term: Term = 0): void {
     const log = this.of(node);
     const before = lastIndexOf(log);
     if (last === before) return;
-    if (last > before + MOST_OLD || last < log.snapshot.index || this.#left <= 0)
+    if (last > before + MOST_OLD || last < log.snapshot.index || this.#budget <= 0)
       this.#logs.set(node, { ...emptyLog(), snapshot: { term: 0, index: last } });
     else if (last < before) this.#fold(node, last + 1, []);
     else
@@ -83,7 +83,7 @@ export class TracedLogs {
   #fold(node: NodeId, from: Index, entries: readonly Entry[]): void {
     const log = this.of(node);
     // What is not put behind the log copies it.
-    this.#left -= entries.length + (from > lastIndexOf(log) ? 0 : log.length);
+    this.#budget -= entries.length + (from > lastIndexOf(log) ? 0 : log.length);
     this.#logs.set(node, foldLog(log, { snapshot: log.snapshot, from, entries }));
   }
 }

@@ -14,7 +14,7 @@ function known({ state, term, vote, commit, log, conf }: NodeView): string {
 }
 
 /** All that the nodes were, one after the other. */
-function lives(frames: readonly Frame[]): readonly (readonly string[])[] {
+function lifetimes(frames: readonly Frame[]): readonly (readonly string[])[] {
   return (frames.at(-1)?.nodes ?? []).map((_, i) => {
     const views = frames.flatMap(({ nodes }) => nodes[i] ?? []);
     const all = views.flatMap((view, place) => (view.health === 'up' && view !== views[place - 1] ? known(view) : []));
@@ -38,7 +38,7 @@ test.each(['leader-crash', 'log-repair', 'follower-far-behind', 'joint-consensus
   (id) => {
     const { frames } = runScenario(presetScenario(id, undefined) as Scenario, 350);
     const read = observedFrames(runOf({ 'trace.ndjson': traceOfRun(frames) })).frames;
-    expect(lives(read)).toEqual(lives(frames));
+    expect(lifetimes(read)).toEqual(lifetimes(frames));
     expect(arrived(read)).toEqual(arrived(frames).filter((each) => !UNTRACED.test(each)));
   },
 );
@@ -78,12 +78,12 @@ test('logs that grow and shrink without an end cost no more than they may: then 
   const buffers = new Set<readonly unknown[]>();
   for (let i = 0; i < 400; i++) {
     const last = i % 2 === 0 ? 200 : 100;
-    logs.comesTo(1, last);
+    logs.resize(1, last);
     buffers.add(logs.of(1).buffer);
     expect(lastIndexOf(logs.of(1))).toBe(last);
   }
   const entries = [...buffers].reduce((sum, { length }) => sum + length, 0);
   expect(entries).toBeGreaterThan(1_000);
   expect(entries).toBeLessThan(5_500);
-  expect(logs.carried(1, 1, 1e9)).toEqual([]);
+  expect(logs.entriesForMessage(1, 1, 1e9)).toEqual([]);
 });

@@ -8,59 +8,59 @@ import { type MemberId, placeOf } from '../facts.ts';
 import type { TracedLine, TracedMessage } from '../read/trace.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
-import { type Act, actsOf } from './acts.ts';
-import { processesOf } from './processes.ts';
-import { inTrueOrder, type Said, STATES, type Step, type Way, wayOf } from './step.ts';
+import { processStepsOf } from './processes.ts';
+import { inCausalOrder, type LogStep, type ObservedMessage, observedMessage, STATES, type StepDescription } from './step.ts';
+import { groupTraceLines, type TraceGroup } from './trace-groups.ts';
 import { TracedLogs } from './traced-logs.ts';
 
 /** Where a message gets lost is not traced: it is seen for so long. */
 const SEEN_LOST = 200 * MILLISECOND;
 
-export function stepsOfTrace(run: ObservedRun): readonly Step[] {
+export function stepsOfTrace(run: ObservedRun): readonly LogStep[] {
   const shown = shownMembers(run);
-  const cast = new TracedCast(run);
-  const lives = shown.map((member, i) => processesOf(run, member, i + 1));
+  const builder = new TraceStepBuilder(run);
+  const lifetimes = shown.map((member, i) => processStepsOf(run, member, i + 1));
   // Who starts in the trace says so itself.
-  const starts = lives.map((own) => own.filter(({ says }) => says.what === 'begin'));
-  const ends = lives.map((own) => own.filter(({ says }) => says.what !== 'begin' && says.what !== 'started'));
-  return inTrueOrder([...starts, actsOf(cast.lines).flatMap((act) => cast.stepOf(act) ?? []), ...ends]);
+  const starts = lifetimes.map((own) => own.filter(({ says }) => says.what === 'begin'));
+  const ends = lifetimes.map((own) => own.filter(({ says }) => says.what !== 'begin' && says.what !== 'started'));
+  return inCausalOrder([...starts, groupTraceLines(builder.lines).flatMap((act) => builder.stepOf(act) ?? []), ...ends]);
 }
 
-class TracedCast {
+class TraceStepBuilder {
   readonly lines: readonly TracedLine[];
   readonly #run: ObservedRun;
-  readonly #idOf: ReadonlyMap<MemberId, NodeId>;
+  readonly #nodeIds: ReadonlyMap<MemberId, NodeId>;
   readonly #logs = new TracedLogs();
   /** What a node was after its last act. */
-  readonly #before = new Map<NodeId, TracedLine['state']>();
+  readonly #lastStates = new Map<NodeId, TracedLine['state']>();
   /** By the line that sent the message, the one that received it. */
   readonly #arrivals: ReadonlyMap<TracedLine, TracedLine>;
   /** By the line that receives it. */
-  readonly #ways = new Map<TracedLine, Way>();
-  readonly #end: number;
+  readonly #incoming = new Map<TracedLine, ObservedMessage>();
+  readonly #endTime: number;
 
   constructor(run: ObservedRun) {
     this.#run = run;
-    this.#idOf = new Map(shownMembers(run).flatMap(({ ids }, i) => ids.map((id) => [id, i + 1])));
+    this.#nodeIds = new Map(shownMembers(run).flatMap(({ ids }, i) => ids.map((id) => [id, i + 1])));
     // Lines of one file are in their true order, whatever their times say.
     const isOneFile = run.traced.every(({ file }) => file === run.traced[0]?.file);
     this.lines = isOneFile ? run.traced : run.traced.toSorted((a, b) => a.at - b.at);
     this.#arrivals = arrivalsOf(this.lines);
-    this.#end = this.lines.reduce((latest, { at }) => Math.max(latest, at), 0);
+    this.#endTime = this.lines.reduce((latest, { at }) => Math.max(latest, at), 0);
   }
 
   /** Undefined: nothing of it can be seen. */
-  stepOf(act: Act): Step | undefined {
+  stepOf(act: TraceGroup): LogStep | undefined {
     const [head] = act;
     const node = this.#node(head.by);
     const { state } = act.at(-1) ?? head;
-    const before = this.#before.get(node);
+    const before = this.#lastStates.get(node);
     const log = this.#logAfter(node, act);
-    const sends = act.flatMap((line) => this.#sent(line) ?? []);
-    const ends = this.#ways.get(head);
-    const says = [...this.#cause(act, before?.last ?? 0), ...this.#outcome(head.by, before, state)];
+    const sends = act.flatMap((line) => this.#messageSentBy(line) ?? []);
+    const ends = this.#incoming.get(head);
+    const says = [...this.#describeCause(act, before?.last ?? 0), ...this.#describeOutcome(head.by, before, state)];
     const isSame = before !== undefined && isEqual(before, state);
-    this.#before.set(node, state);
+    this.#lastStates.set(node, state);
     const [first, ...then] = says;
     if (node === 0 || first === undefined || (isSame && sends.length === 0 && head.message === undefined)) return undefined;
     const change = (view: NodeView) => ({ ...this.#view(view, act), log, stable: state.last });
@@ -69,30 +69,30 @@ class TracedCast {
   }
 
   #node(id: MemberId): NodeId {
-    return this.#idOf.get(id) ?? 0;
+    return this.#nodeIds.get(id) ?? 0;
   }
 
   #label(id: MemberId): string {
     return this.#run.members.of(id)?.label ?? id;
   }
 
-  #logAfter(node: NodeId, act: Act): NodeView['log'] {
+  #logAfter(node: NodeId, act: TraceGroup): NodeView['log'] {
     const [head] = act;
     const { role, term, last } = (act.at(-1) ?? head).state;
     const logs = this.#logs;
     for (const { message } of act)
-      if (message?.type === 'MsgVote' && message.from === head.by) logs.knows(node, message.index, message.logTerm);
+      if (message?.type === 'MsgVote' && message.from === head.by) logs.noteTerm(node, message.index, message.logTerm);
     const { message } = head;
     const isRefused = act.some((line) => line !== head && line.message?.reject === true);
-    if (role === 'leader') logs.led(node, term, last);
+    if (role === 'leader') logs.noteLeader(node, term, last);
     else if (message !== undefined && (message.type === 'MsgApp' || message.type === 'MsgSnap') && !isRefused)
-      logs.took(node, message, last);
-    logs.comesTo(node, last);
+      logs.noteReceived(node, message, last);
+    logs.resize(node, last);
     return logs.of(node);
   }
 
   /** Undefined: the line sends nothing to others. */
-  #sent(line: TracedLine): Way | undefined {
+  #messageSentBy(line: TracedLine): ObservedMessage | undefined {
     const { message, by, at } = line;
     if (message === undefined || message.from !== by || message.to === by) return undefined;
     const to = this.#run.members.of(message.to);
@@ -100,22 +100,22 @@ class TracedCast {
     if (to === undefined || to.files.length === 0) return undefined;
     const arrival = this.#arrivals.get(line);
     // At its end some are under way.
-    const arrivedAt = arrival?.at ?? (at > this.#end - SEEN_LOST ? this.#end + SECOND : undefined);
-    const way = wayOf(message.type, this.#fields(message), { sentAt: at, arrivedAt, seenFor: SEEN_LOST });
-    if (arrival !== undefined) this.#ways.set(arrival, way);
+    const arrivedAt = arrival?.at ?? (at > this.#endTime - SEEN_LOST ? this.#endTime + SECOND : undefined);
+    const way = observedMessage(message.type, this.#fields(message), { sentAt: at, arrivedAt, seenFor: SEEN_LOST });
+    if (arrival !== undefined) this.#incoming.set(arrival, way);
     return way;
   }
 
   #fields({ type, from, to, entries, ...fields }: TracedMessage): Partial<Message> {
     const sender = this.#node(from);
     const ends = { ...fields, from: sender, to: this.#node(to) };
-    if (type === 'MsgApp') return { ...ends, entries: this.#logs.carried(sender, fields.index + 1, entries) };
+    if (type === 'MsgApp') return { ...ends, entries: this.#logs.entriesForMessage(sender, fields.index + 1, entries) };
     if (type !== 'MsgSnap') return ends;
     const confState = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
     return { ...ends, snapshot: { data: undefined, metadata: { confState, index: entries, term: 0 } } };
   }
 
-  #view({ incarnation, conf, votes, lead, term: known }: NodeView, act: Act): Partial<NodeView> {
+  #view({ incarnation, conf, votes, lead, term: known }: NodeView, act: TraceGroup): Partial<NodeView> {
     const [head] = act;
     const { state } = act.at(-1) ?? head;
     const { role, term, vote, commit, voters, outgoing } = state;
@@ -140,10 +140,10 @@ class TracedCast {
   }
 
   /** What set it off. */
-  #cause([head, ...others]: Act, before: number): readonly Said[] {
+  #describeCause([head, ...others]: TraceGroup, before: number): readonly StepDescription[] {
     const { name, by, message, state } = head;
     const last = (others.at(-1) ?? head).state.last;
-    const say = (what: Said['what'], more: Partial<Said> = {}): readonly Said[] => [
+    const say = (what: StepDescription['what'], more: Partial<StepDescription> = {}): readonly StepDescription[] => [
       { what, who: this.#label(by), other: '', term: state.term, ...more },
     ];
     if (name === 'InitState') return say('started');
@@ -179,7 +179,11 @@ class TracedCast {
   }
 
   /** What came of it. */
-  #outcome(by: MemberId, before: TracedLine['state'] | undefined, { role, term, commit }: TracedLine['state']): readonly Said[] {
+  #describeOutcome(
+    by: MemberId,
+    before: TracedLine['state'] | undefined,
+    { role, term, commit }: TracedLine['state'],
+  ): readonly StepDescription[] {
     const says = { who: this.#label(by), other: '', term };
     const isNew = before?.role !== role || before.term !== term;
     return [
@@ -189,7 +193,7 @@ class TracedCast {
   }
 }
 
-const SENDS: Partial<Record<Message['type'], Said['what']>> = { MsgHeartbeat: 'heartbeats', MsgApp: 'appends' };
+const SENDS: Partial<Record<Message['type'], StepDescription['what']>> = { MsgHeartbeat: 'heartbeats', MsgApp: 'appends' };
 const LEADERS = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 function isEqual(a: TracedLine['state'], b: TracedLine['state']): boolean {
@@ -197,7 +201,7 @@ function isEqual(a: TracedLine['state'], b: TracedLine['state']): boolean {
   return a.role === b.role && a.term === b.term && a.vote === b.vote && a.commit === b.commit && a.last === b.last && lists(a) === lists(b);
 }
 
-function eventOf(node: NodeId, [{ name, message, by }]: Act, isFirst: boolean): FrameEvent | undefined {
+function eventOf(node: NodeId, [{ name, message, by }]: TraceGroup, isFirst: boolean): FrameEvent | undefined {
   if (name === 'InitState')
     return isFirst ? { type: 'boot', node } : { type: 'command', node, command: { type: 'restart', node }, note: undefined };
   const isTimer = name === 'BecomeCandidate' || (message?.type === 'MsgHeartbeat' && message.from === by);

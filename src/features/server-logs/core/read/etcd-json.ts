@@ -1,7 +1,7 @@
 /** etcd's own lines as zap writes them, from 3.4 on: by their message, which is always the same text. */
 import type { Statement } from '../facts.ts';
 import type { Micros } from '../time.ts';
-import type { Spoken } from './raft-lines.ts';
+import type { AttributedStatement } from './raft-lines.ts';
 import { addressOf, clusterOf, durationOf, endOf, linkFailed, published, streamTrouble, tlsRefused, troubleOf } from './values.ts';
 import type { Fields } from './zap.ts';
 
@@ -157,7 +157,7 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
 export const ZAP_MESSAGES: ReadonlySet<string> = new Set(RULES.keys());
 
 /** What the line states; nothing, as a rule. */
-export function etcdStatements(message: string, fields: Fields): readonly Spoken[] {
+export function etcdStatements(message: string, fields: Fields): readonly AttributedStatement[] {
   const rule = RULES.get(message);
   if (rule === undefined) return [];
   const found = rule(fields) ?? [];

@@ -1,6 +1,6 @@
 /** etcd's own lines as text, to 3.4: the values stand in the sentence. */
 import type { Statement } from '../facts.ts';
-import type { Spoken } from './raft-lines.ts';
+import type { AttributedStatement } from './raft-lines.ts';
 import { addressOf, clusterOf, durationOf, endOf, hostOf, linkFailed, published, settings, streamTrouble, tlsRefused } from './values.ts';
 
 type Rule = (found: RegExpExecArray) => Statement | readonly Statement[] | undefined;
@@ -89,7 +89,7 @@ export const TEXT_BEGINNINGS: readonly string[] = [
 ];
 
 /** What a line states; nothing, as a rule. */
-export function textStatements(message: string, isFatal: boolean): readonly Spoken[] {
+export function textStatements(message: string, isFatal: boolean): readonly AttributedStatement[] {
   const itself = message.includes('starting member ') ? ITSELF.exec(message) : null;
   if (itself !== null) return [{ by: itself[1], says: { type: 'boot', sign: 'member' } }];
   for (const [beginning, form, of] of RULES) {

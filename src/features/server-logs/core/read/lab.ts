@@ -5,7 +5,7 @@
 import type { MemberId, Statement } from '../facts.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
 import type { OpenLine } from './open-line.ts';
-import type { Spoken } from './raft-lines.ts';
+import type { AttributedStatement } from './raft-lines.ts';
 
 const PRETTY = /^(\d{5,12}) [A-Z][A-Z0-9]{2,3} S(\d{1,4}) /;
 const SERVER = /\b(?:S|server |peer |node )(\d{1,4})\b/;
@@ -44,7 +44,7 @@ export class LabServers {
   }
 
   /** Undefined: this is no line of a lab. */
-  read(line: OpenLine): readonly Spoken[] | undefined {
+  read(line: OpenLine): readonly AttributedStatement[] | undefined {
     if (this.#pattern === undefined && !PRETTY.test(line.text)) return undefined;
     const network = NETWORK.exec(line.text.replace(PRETTY, 'test S$2 '));
     const found = PRETTY.exec(line.text);
@@ -54,7 +54,7 @@ export class LabServers {
       line.hasYear = true;
       line.writer = `S${found[2]}`;
       if (network !== null) return this.#network(line, network);
-      return this.#spoken(line.writer, line.text.slice(found[0].length), undefined);
+      return this.#attributedStatements(line.writer, line.text.slice(found[0].length), undefined);
     }
     if (this.#pattern === undefined) return undefined;
     if (network !== null) return this.#network(line, network);
@@ -62,15 +62,15 @@ export class LabServers {
     if (parts?.member === undefined) return undefined;
     readTime(line, parts.time ?? '');
     line.writer = `S${parts.member.replace(/\D/g, '')}`;
-    return this.#spoken(line.writer, parts.text ?? '', parts.term);
+    return this.#attributedStatements(line.writer, parts.text ?? '', parts.term);
   }
 
-  #network(line: OpenLine, found: RegExpExecArray): readonly Spoken[] {
+  #network(line: OpenLine, found: RegExpExecArray): readonly AttributedStatement[] {
     line.writer = `S${found[1] ?? found[3] ?? ''}`;
     return [{ by: line.writer, says: { type: 'network', connected: found[2] === undefined } }];
   }
 
-  #spoken(by: MemberId, text: string, written: string | undefined): readonly Spoken[] {
+  #attributedStatements(by: MemberId, text: string, written: string | undefined): readonly AttributedStatement[] {
     const newer = GIVES_IN.test(text) ? NEW_TERM.exec(text)?.[1] : undefined;
     const term = Number(newer ?? TERM.exec(text)?.[1] ?? written ?? this.#terms.get(by) ?? 0);
     this.#terms.set(by, term);

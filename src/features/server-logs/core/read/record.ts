@@ -10,11 +10,11 @@ import type { OpenLine } from './open-line.ts';
 import { fieldsIn, logfmtPairs, openEnvelope, type Pair } from './pairs.ts';
 import { readPrefix } from './prefix.ts';
 import { groupIn } from './programs.ts';
-import { RAFT_BEGINNING, raftStatement, type Spoken } from './raft-lines.ts';
-import { endOf, isLastWords } from './values.ts';
+import { type AttributedStatement, RAFT_BEGINNING, raftStatement } from './raft-lines.ts';
+import { endOf, isFatalMessage } from './values.ts';
 import { type Fields, fieldsOf, memberIdIn, zapMessage } from './zap.ts';
 
-const NOTHING: readonly Spoken[] = [];
+const NOTHING: readonly AttributedStatement[] = [];
 /** The fields that are quoted with a message. */
 const TELLING = ['remote-peer-id', 'remote-addr', 'took', 'exceeded-duration', 'error'];
 export const SLOW_REQUEST = 'apply request took too long';
@@ -45,7 +45,7 @@ const BEGINNINGS = [...ZAP_MESSAGES, ...TEXT_BEGINNINGS].sort((a, b) => b.length
 const KNOWN_MESSAGE = new RegExp(['(?<![\\w.-])(?:', [RAFT_BEGINNING, ...BEGINNINGS].join('|'), ')'].join(''), 'g');
 
 /** Reads zap's own compact JSON without parsing it. Undefined if the line has another form. */
-export function readZap(line: OpenLine, text: string, isEtcd = false): readonly Spoken[] | undefined {
+export function readZap(line: OpenLine, text: string, isEtcd = false): readonly AttributedStatement[] | undefined {
   const message = zapMessage(line, text);
   if (message === undefined) return undefined;
   // The commonest line of all names no member, and states no fact.
@@ -60,7 +60,7 @@ export function readZap(line: OpenLine, text: string, isEtcd = false): readonly 
 }
 
 /** `fields` are those of the enclosing structure; they apply if the text is only a message. */
-export function readText(line: OpenLine, written: string, fields: Fields = NO_FIELDS, depth = 0): readonly Spoken[] {
+export function readText(line: OpenLine, written: string, fields: Fields = NO_FIELDS, depth = 0): readonly AttributedStatement[] {
   if (depth > MAX_DEPTH) return NOTHING;
   const text = depth === 0 ? written : withoutColors(written);
   // etcd's own text needs no search.
@@ -111,7 +111,7 @@ export function readText(line: OpenLine, written: string, fields: Fields = NO_FI
 }
 
 /** Reads the entry that a structure holds. */
-export function readPairs(line: OpenLine, pairs: readonly Pair[], depth = 0): readonly Spoken[] {
+export function readPairs(line: OpenLine, pairs: readonly Pair[], depth = 0): readonly AttributedStatement[] {
   const envelope = openEnvelope(line, pairs);
   if (envelope === undefined) return NOTHING;
   const { message, isWholeLine, caller, fields } = envelope;
@@ -136,7 +136,7 @@ function unquoted(text: string, opening: string): string {
   return unescaped(text.slice(0, endOfString(text, 0)));
 }
 
-function readJson(line: OpenLine, text: string, from: number, fields: Fields, depth: number): readonly Spoken[] {
+function readJson(line: OpenLine, text: string, from: number, fields: Fields, depth: number): readonly AttributedStatement[] {
   const [prefix, json] = [text.slice(0, from), text.slice(from)];
   if (json.startsWith('{"level"') && (from > 0 || depth > 0)) {
     readPrefix(line, prefix);
@@ -164,7 +164,7 @@ function readJson(line: OpenLine, text: string, from: number, fields: Fields, de
 }
 
 /** Reads what follows `I | ` or `raft2026/12/17 15:22:53 INFO: `. */
-function readAfterHeader(line: OpenLine, text: string, level: string): readonly Spoken[] {
+function readAfterHeader(line: OpenLine, text: string, level: string): readonly AttributedStatement[] {
   const origin = PACKAGE.exec(text)?.[0] ?? '';
   const message = withoutCutWord(line, text.slice(origin.length));
   line.message = message;
@@ -183,7 +183,7 @@ function withoutCutWord(line: OpenLine, text: string): string {
 }
 
 /** Reads text without a header, such as the journal's lines of etcd 3.3. */
-function readBare(line: OpenLine, text: string, fields: Fields): readonly Spoken[] {
+function readBare(line: OpenLine, text: string, fields: Fields): readonly AttributedStatement[] {
   const program = /[\w@./-]\[\d{1,9}\]: |:\d\d [\w.-]{1,99} [\w@./-]{1,99}: /.exec(text);
   if (program === null) return readMessage(line, text, fields, true);
   const end = program.index + program[0].length;
@@ -192,7 +192,7 @@ function readBare(line: OpenLine, text: string, fields: Fields): readonly Spoken
 }
 
 /** Searches the text for a known message. With `hasPrefix`, the text before the message has not been read yet. */
-function readMessage(line: OpenLine, written: string, outer: Fields, hasPrefix: boolean): readonly Spoken[] {
+function readMessage(line: OpenLine, written: string, outer: Fields, hasPrefix: boolean): readonly AttributedStatement[] {
   const text = withoutCutWord(line, written);
   const fields = trailingFields(text) ?? outer;
   noteFields(line, fields);
@@ -221,7 +221,7 @@ function readMessage(line: OpenLine, written: string, outer: Fields, hasPrefix: 
   if (text.trim() !== '') line.message ||= text;
   const isFatal = line.isFatal && line.kind !== undefined;
   if (isFatal) return [{ by: line.memberId, says: endOf(`${beforeFields(text)} ${fields.text('error') ?? ''}`.trim()) }];
-  return line.kind === undefined && isLastWords(text) ? [{ by: undefined, says: endOf(text) }] : NOTHING;
+  return line.kind === undefined && isFatalMessage(text) ? [{ by: undefined, says: endOf(text) }] : NOTHING;
 }
 
 const beforeFields = (text: string): string => text.replace(/^\s{0,9}\[?"?/, '').split(/"?\]? ?[\t[{]/, 1)[0] ?? '';
@@ -249,7 +249,7 @@ function noteFields(line: OpenLine, fields: Fields): void {
 }
 
 /** Returns a structured record's statements. Compact JSON is passed as text, because the fields of most lines are never needed. */
-function recordStatements(line: OpenLine, message: string, source: Fields | string): readonly Spoken[] {
+function recordStatements(line: OpenLine, message: string, source: Fields | string): readonly AttributedStatement[] {
   line.title = message;
   line.fields = source;
   const raft = raftStatement(message);

@@ -6,7 +6,7 @@ import { MESSAGE_TYPES, type MessageType } from '#raft';
 import type { MemberId, Place, Role, Statement } from '../facts.ts';
 import { type Micros, SECOND } from '../time.ts';
 import type { OpenLine } from './open-line.ts';
-import type { Spoken } from './raft-lines.ts';
+import type { AttributedStatement } from './raft-lines.ts';
 
 /** Its fields may come in any order, but the event is the last of them. */
 const TAG = '"tag":"trace"';
@@ -84,7 +84,7 @@ export class TracedNodes {
   event: TracedEvent | undefined;
 
   /** Undefined: this is no such line. Its node counts as the writer of the line, though one file has all nodes. */
-  read(line: OpenLine): readonly Spoken[] | undefined {
+  read(line: OpenLine): readonly AttributedStatement[] | undefined {
     this.event = undefined;
     if (!line.text.startsWith('{') || !line.text.slice(0, LATEST_TAG).includes(TAG)) return undefined;
     const { ts, event: written } = parsed(line.text);
@@ -115,7 +115,7 @@ export class TracedNodes {
         return configured(event);
       case 'BecomeFollower':
         return [
-          ...this.#gaveUp(by, term, event),
+          ...this.#quorumLoss(by, term, event),
           { type: 'role', role: 'follower', term },
           ...this.#following(by, this.#leaderIn(by, term), term),
         ];
@@ -139,7 +139,7 @@ export class TracedNodes {
   }
 
   /** A leader leaves its own term only when no majority answers, or when it is no longer a voter. */
-  #gaveUp(by: MemberId, term: number, { conf }: Fields): readonly Statement[] {
+  #quorumLoss(by: MemberId, term: number, { conf }: Fields): readonly Statement[] {
     const known = this.#follows.get(by);
     const isVoter = idsOf(listOf(conf)[0]).includes(by);
     return known !== undefined && known.leader === by && known.term === term && isVoter ? [{ type: 'no-quorum' }] : [];

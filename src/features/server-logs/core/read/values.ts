@@ -145,7 +145,7 @@ export const START_FAILURES = {
 } as const;
 
 /** Whether a message without a level, as in the journal of etcd 3.3, is one with which etcd stops. */
-export function isLastWords(message: string): boolean {
+export function isFatalMessage(message: string): boolean {
   if (
     /^(?:listen tcp \S+ bind: |walpb: crc|read wal error|open wal error|error validating peerURLs|cannot open database|recovering backend|database file )/.test(
       message,

@@ -15,7 +15,7 @@ export interface Fault {
   readonly commands: readonly string[];
 }
 
-interface Cast {
+interface NodeMapping {
   readonly run: ObservedRun;
   /** Members that the simulator has, by their numbers. */
   readonly numbers: ReadonlyMap<Member, number>;
@@ -23,12 +23,12 @@ interface Cast {
 }
 
 /** In the order of time. */
-export function faultsOf(cast: Cast, findings: readonly Finding[]): readonly Fault[] {
+export function faultsOf(mapping: NodeMapping, findings: readonly Finding[]): readonly Fault[] {
   const faults = [
-    ...processFaults(cast),
-    ...transfers(cast),
-    ...cutLeaders(cast),
-    ...findings.flatMap((finding) => faultsBehind(cast, finding)),
+    ...processFaults(mapping),
+    ...transfers(mapping),
+    ...cutLeaders(mapping),
+    ...findings.flatMap((finding) => faultsBehind(mapping, finding)),
   ];
   return faults.sort((a, b) => a.at - b.at);
 }
@@ -36,22 +36,22 @@ export function faultsOf(cast: Cast, findings: readonly Finding[]): readonly Fau
 /** After a signal a leader transfers its leadership before it ends. */
 const LAST_ACTS = 200 * MILLISECOND;
 
-function processFaults({ run, numbers }: Cast): readonly Fault[] {
+function processFaults({ run, numbers }: NodeMapping): readonly Fault[] {
   return run.members.all.flatMap((member, i) => {
     const node = numbers.get(member);
     if (node === undefined) return [];
     // Who refuses to start has no part in what follows.
-    const lives = (run.lives[i] ?? []).filter(({ how }) => how !== 'refused');
-    return lives.flatMap(({ to, how }, place): readonly Fault[] => {
+    const lifetimes = (run.lifetimes[i] ?? []).filter(({ how }) => how !== 'refused');
+    return lifetimes.flatMap(({ to, how }, place): readonly Fault[] => {
       if (to === undefined) return [];
-      const back = lives[place + 1]?.from;
+      const back = lifetimes[place + 1]?.from;
       const at = how === 'stopped' ? Math.min(to + LAST_ACTS, back ?? to + LAST_ACTS) : to;
       return period('crash', [member], at, back, (verb) => [`${verb} ${node}`]);
     });
   });
 }
 
-function transfers({ run, numbers }: Cast): readonly Fault[] {
+function transfers({ run, numbers }: NodeMapping): readonly Fault[] {
   return written(run, 'transfer').flatMap(({ member, fact }): readonly Fault[] => {
     const to = run.members.of(fact.to);
     const [from, next] = [member && numbers.get(member), to && numbers.get(to)];
@@ -61,8 +61,8 @@ function transfers({ run, numbers }: Cast): readonly Fault[] {
 }
 
 /** Leaders without a majority, and who was on their side of the partition: all that had no part in the next election. */
-function cutLeaders(cast: Cast): readonly Fault[] {
-  const { run, numbers, timeout } = cast;
+function cutLeaders(mapping: NodeMapping): readonly Fault[] {
+  const { run, numbers, timeout } = mapping;
   return written(run, 'no-quorum').flatMap(({ member: old, fact }): readonly Fault[] => {
     const next = run.elections.find(({ at, winner }) => winner !== old && at > fact.at - 2 * timeout);
     if (old === undefined || next === undefined || !numbers.has(old) || next.votes.includes(old)) return [];
@@ -70,7 +70,7 @@ function cutLeaders(cast: Cast): readonly Fault[] {
     const side = [...numbers.keys()].filter((member) => !others.includes(member));
     // It had noticed nothing for an election timeout, or two.
     const from = Math.min(fact.at, next.at) - 1.5 * timeout;
-    return partition(cast, side, from, contact(side, others, next.at));
+    return partition(mapping, side, from, contact(side, others, next.at));
   });
 }
 
@@ -81,8 +81,8 @@ function follows(run: ObservedRun, member: Member, leader: Member, at: Micros): 
 }
 
 /** What a diagnosis says was wrong. */
-function faultsBehind(cast: Cast, { code, from, onset = from, to, members, span, isHarmless }: Finding): readonly Fault[] {
-  const { numbers, timeout } = cast;
+function faultsBehind(mapping: NodeMapping, { code, from, onset = from, to, members, span, isHarmless }: Finding): readonly Fault[] {
+  const { numbers, timeout } = mapping;
   if (isHarmless === true) return [];
   const [first, second] = members;
   const node = first && numbers.get(first);
@@ -94,7 +94,7 @@ function faultsBehind(cast: Cast, { code, from, onset = from, to, members, span,
     case 'member-cut-off': {
       const side = members.filter((member) => numbers.has(member));
       const rest = others.filter((member) => !side.includes(member));
-      return partition(cast, side, begin, contact(side, rest, end));
+      return partition(mapping, side, begin, contact(side, rest, end));
     }
     case 'link-cut': {
       const other = second && numbers.get(second);
@@ -115,7 +115,7 @@ function faultsBehind(cast: Cast, { code, from, onset = from, to, members, span,
   }
 }
 
-function partition({ numbers }: Cast, side: readonly Member[], from: Micros, to: Micros | undefined): readonly Fault[] {
+function partition({ numbers }: NodeMapping, side: readonly Member[], from: Micros, to: Micros | undefined): readonly Fault[] {
   const nodes = side.map((member) => numbers.get(member)).join(' ');
   return period('cut', side, from, to, (type) => [type === 'cut' ? `partition ${nodes} | rest` : 'heal-all']);
 }

@@ -2,7 +2,7 @@
 import { type Beat, readScenarioFile, runScenarioFile, type Scenario } from '#scenario';
 import { type Frame, type FrameNumber, LIMITS, leaderOf } from '#sim';
 import type { Finding } from '../diagnose/finding.ts';
-import type { Reign } from '../leaders.ts';
+import type { LeaderPeriod } from '../leaders.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { isoTime, MILLISECOND, type Micros, SECOND } from '../time.ts';
@@ -39,13 +39,13 @@ const SEEDS = 12;
 
 /** Undefined: these logs show nothing that the simulator could do. */
 export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay | undefined {
-  const led = run.reigns.filter(({ leader }) => leader !== undefined);
+  const led = run.leaderPeriods.filter(({ leader }) => leader !== undefined);
   const first = led.findLast(({ from }) => from <= run.settledAt) ?? led[0];
   if (first?.leader === undefined) return undefined;
   const voters = run.voters.findLast(({ at }) => at <= first.from)?.voters ?? new Set<Member>();
-  const cast = run.members.all.filter((member) => voters.has(member));
-  if (!cast.includes(first.leader) || cast.length > LIMITS.machines) return undefined;
-  const numbers = new Map(cast.map((member, i) => [member, i + 1]));
+  const replayedMembers = run.members.all.filter((member) => voters.has(member));
+  if (!replayedMembers.includes(first.leader) || replayedMembers.length > LIMITS.machines) return undefined;
+  const numbers = new Map(replayedMembers.map((member, i) => [member, i + 1]));
   const settings = settingsOf(run);
   const faults = faultsOf({ run, numbers, timeout: settings.timeout }, findings)
     .filter(({ at }) => at > first.from)
@@ -54,11 +54,11 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
   const moments = momentsOf(faults);
   const leaders = leadersIn(run, first, numbers);
   const options = [
-    `voters: ${cast.length}`,
+    `voters: ${replayedMembers.length}`,
     ...settings.lines,
-    `firstTimeouts: ${cast.map((member) => (member === first.leader ? settings.ticks : 2 * settings.ticks + 5)).join(' ')}`,
+    `firstTimeouts: ${replayedMembers.map((member) => (member === first.leader ? settings.ticks : 2 * settings.ticks + 5)).join(' ')}`,
   ];
-  const name = `${cast
+  const name = `${replayedMembers
     .map(({ label }) => label)
     .join(', ')
     .slice(0, 50)} ${isoTime(faults[0]?.at ?? 0).slice(0, 10)}`;
@@ -68,7 +68,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
     if (!made.ok) return undefined;
     const { scenario, frames, beats, trouble } = runScenarioFile(made.file);
     if (trouble !== undefined) continue;
-    const simulated = leadersOf(frames).map((node) => cast[node - 1]?.label ?? '');
+    const simulated = leadersOf(frames).map((node) => replayedMembers[node - 1]?.label ?? '');
     const same = sameAtFirst(leaders, simulated);
     if (best !== undefined && same <= best.same) continue;
     const replay = {
@@ -78,7 +78,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
         frames.findIndex(({ time }) => time >= BEFORE - SECOND),
       ),
       faults: faultsAt(faults, beats),
-      members: cast.map(({ label }) => label),
+      members: replayedMembers.map(({ label }) => label),
       leaders,
       simulated,
       isShortened: moments.isShortened,
@@ -143,7 +143,7 @@ function settingsOf(run: ObservedRun) {
   return { timeout, ticks, lines };
 }
 
-function leadersIn(run: ObservedRun, { from, leader }: Reign, numbers: ReadonlyMap<Member, number>): readonly string[] {
+function leadersIn(run: ObservedRun, { from, leader }: LeaderPeriod, numbers: ReadonlyMap<Member, number>): readonly string[] {
   const before = run.elections.findLast(({ at }) => at <= from + SECOND);
   // Its election may have been before the logs begin.
   const first = before === undefined && leader !== undefined ? [leader.label] : [];

@@ -1,13 +1,13 @@
 /** Chinese: what happened to a real cluster, by the code of the diagnosis. */
 import type { Detail, TlsProblem } from '../../core/index.ts';
-import { FULL, type Said, TOO_LARGE, type Told } from '../en/findings.ts';
+import { type FindingFields, type FindingWording, FULL, TOO_LARGE } from '../en/findings.ts';
 
 export const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
 const times = (count: number) => (count > 1 ? `以这种方式失去领导者共 ${count} 次。` : '');
 const noWrites = (outage: string): string => after('约有 ', outage, ' 或更长时间无法提交写入。');
 const CHECK_MEMORY = '将 etcd 的内存用量与其 unit 或容器的内存上限、以及主机的可用内存作比较。';
 
-function whyItEnded({ reason, wouldTell, memoryKills }: Told): string {
+function whyItEnded({ reason, wouldTell, memoryKills }: FindingFields): string {
   if (memoryKills !== undefined) return reason ? `${CHECK_MEMORY}\n另一次结束时，它的日志写道：${reason}` : CHECK_MEMORY;
   if (wouldTell !== '') return '检查是否因内存不足被终止，或主机重启。';
   if (reason === undefined) return '该进程结束前没有记录原因：检查是否因内存不足被终止，或主机重启。';
@@ -41,12 +41,12 @@ const COMPARE = '在每个运行中的成员上执行 `etcdctl endpoint status -
 const KEEP_APART =
   '在确定保留哪份数据之前，请暂停客户端写入，也不要启动已停止的成员。\n在每个运行中的成员上比较 `etcdctl member list` 和 `etcdctl endpoint hashkv`。不同集群的 ID 和修订版本可能相同。';
 const mayHold = (holders: string, who: string): string => after('', holders, ` 的数据可能有 ${who} 缺少的写入，请保留。`);
-const checkDisk = ({ who }: Told): string =>
+const checkDisk = ({ who }: FindingFields): string =>
   `检查磁盘、文件系统和进程的资源限制，并确认 --data-dir 指向正确的目录。\n${COMPARE}除非多数派状态正常，否则${subject(who)}的文件可能有其他成员缺少的写入。`;
-const checkMount = ({ who, others }: Told, check = COMPARE): string =>
+const checkMount = ({ who, others }: FindingFields, check = COMPARE): string =>
   `检查 --data-dir 及其挂载，例如用 \`findmnt\`。原来的数据可能还在，其中有现在缺少的写入。\n${check}${mayHold(others, who)}`;
 
-export const FINDINGS: Readonly<Record<string, Said>> = {
+export const FINDINGS: Readonly<Record<string, FindingWording>> = {
   'data-inconsistent': {
     says: ({ who, at }) =>
       `etcd 在 ${at} 发现${who === '' ? '各成员的数据不同' : ` ${who} 的数据与其他成员不同`}。CORRUPT 告警存在期间，写入会失败。`,
@@ -59,7 +59,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'started-empty': {
     says: ({ who, at }) => `${who} 此前运行过，却在 ${at} 不带数据地启动，成为一个新集群。`,
-    advice: (told) => `${checkMount(told, KEEP_APART)}\n确认这些日志不是来自两个同名的集群。`,
+    advice: (fields) => `${checkMount(fields, KEEP_APART)}\n确认这些日志不是来自两个同名的集群。`,
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
@@ -98,7 +98,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'disk-error': {
     says: ({ who, at, reason }) =>
       `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : reason === TOO_LARGE ? '拒绝了一次写入（文件过大）' : '出错'}，该成员按预期停止。`,
-    advice: (told) => (told.reason === FULL ? '用 `df` 和 `du` 查看是什么占满了磁盘。该成员需要其数据目录中的每个文件。' : checkDisk(told)),
+    advice: (fields) =>
+      fields.reason === FULL ? '用 `df` 和 `du` 查看是什么占满了磁盘。该成员需要其数据目录中的每个文件。' : checkDisk(fields),
   },
   'member-data-lost': {
     says: ({ who, detail }) =>
@@ -125,9 +126,9 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         : others !== ''
           ? `运行中的成员太少：${others} 自 ${at} 起没有看到领导者${after('，持续 ', lasted)}，${who} 没有响应。如果故障出在网络，其他成员可能仍有领导者。`
           : `自 ${at} 起${hasOnset ? '' : '没有领导者，也'}无法写入${after('，持续 ', lasted)}：${isAll ? `${count === 1 ? `唯一的成员 ${who} ` : `全部 ${count} 个成员`}停止了运行` : `${count} 个成员中，${who} 没有响应`}。`,
-    advice: (told) =>
-      told.span === ''
-        ? `检查 etcd 是否在 ${told.who} 上运行，以及能否通过其 peer URL 访问。\n${COMPARE}未运行的成员可能有其他成员缺少的已确认写入。`
+    advice: (fields) =>
+      fields.span === ''
+        ? `检查 etcd 是否在 ${fields.who} 上运行，以及能否通过其 peer URL 访问。\n${COMPARE}未运行的成员可能有其他成员缺少的已确认写入。`
         : '它们曾停顿：检查虚拟机是否被暂停，或 CPU 资源是否不足。',
   },
   'quorum-lost/signal': {

@@ -4,15 +4,15 @@ import type { TracedLine } from '../read/trace.ts';
 import { MILLISECOND } from '../time.ts';
 
 /** The first line is what set it off. */
-export type Act = readonly [TracedLine, ...TracedLine[]];
+export type TraceGroup = readonly [TracedLine, ...TracedLine[]];
 
 /** Proposals of one call stand one behind the other, and the first entry of a term behind its new leader. */
 const PROPOSED = new Set(['Replicate', 'ChangeConf']);
 const BEFORE_PROPOSED = new Set([...PROPOSED, 'BecomeLeader']);
 
 /** In the order in which they began. */
-export function actsOf(lines: readonly TracedLine[]): readonly Act[] {
-  const acts: Act[] = [];
+export function groupTraceLines(lines: readonly TracedLine[]): readonly TraceGroup[] {
+  const acts: TraceGroup[] = [];
   const open = new Map<MemberId, [TracedLine, ...TracedLine[]]>();
   for (const line of lines) {
     let act = open.get(line.by);
@@ -30,7 +30,7 @@ export function actsOf(lines: readonly TracedLine[]): readonly Act[] {
 /** What one call does is written at once. */
 const AT_ONCE = 20 * MILLISECOND;
 
-function begins({ name, message, at }: TracedLine, act: Act): boolean {
+function begins({ name, message, at }: TracedLine, act: TraceGroup): boolean {
   const [head, last] = [act[0], act.at(-1) ?? act[0]];
   if (at > last.at + AT_ONCE && name !== 'Ready') return true;
   if (name.startsWith('Receive') || name === 'InitState' || name === 'BecomeCandidate') return true;
