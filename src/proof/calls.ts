@@ -1,8 +1,8 @@
 /**
- * The history of calls, gathered frame by frame: O(1) for a frame in which no call has changed.
+ * Collects the history of client calls, frame by frame. A frame in which no call has changed takes O(1).
  *
- * What nobody was told is filled in from what the cluster did, which a run knows: a call that some machine has applied has taken effect by
- * then; one that none has applied has been seen by nobody. Without that, every call without an answer doubles the work of a checker.
+ * A run knows what became of a call that got no reply. If a node has applied the call, it had taken effect by that frame, and otherwise no
+ * client can have seen it. Without this knowledge, every such call would double the work of the linearizability checker.
  */
 import { type CallRecord, CallRecords, type Frame } from '#sim';
 import { NEVER, type Operation, type OperationResult } from './operation.ts';
@@ -10,23 +10,23 @@ import { NEVER, type Operation, type OperationResult } from './operation.ts';
 export class History {
   readonly #records = new CallRecords();
 
-  /** Frames in their order, from the first on. */
+  /** Records a frame. It must be called for every frame in order, beginning with the first. */
   note(frame: Frame): void {
     this.#records.note(frame);
   }
 
-  /** All calls that took effect or may have, in the order asked. */
+  /** Returns the calls that took effect or may have, in the order in which they were made. */
   operations(): readonly Operation[] {
     return this.#records.all().flatMap((record) => completedOperation(record) ?? []);
   }
 
-  /** What clients alone know: a call without an answer may take effect at any time, or never. */
+  /** Returns the history as the clients know it, in which a call without a reply may take effect at any later time, or never. */
   seenByClients(): readonly Operation[] {
     return this.#records.all().flatMap((record) => clientOperation(record) ?? []);
   }
 }
 
-/** What clients were told, and what the run knows beside. Undefined: it has had no effect. */
+/** Returns the client's view of a call, completed with what the run knows. Returns undefined if the call had no effect. */
 export function completedOperation(record: CallRecord): Operation | undefined {
   const operation = clientOperation(record);
   if (operation === undefined) return undefined;
@@ -36,7 +36,7 @@ export function completedOperation(record: CallRecord): Operation | undefined {
   return appliedIn === undefined ? undefined : { ...placed, ended: appliedIn };
 }
 
-/** What clients were told. Undefined: it is known to have had no effect. */
+/** Returns the client's view of a call, or undefined if its reply says that it had no effect. */
 export function clientOperation({ call: { call, op, askedIn, status, result }, endedIn }: CallRecord): Operation | undefined {
   const operation = { call, op, asked: askedIn };
   if (status !== 'answered' || result === undefined || endedIn === undefined)

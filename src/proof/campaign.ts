@@ -1,6 +1,7 @@
 /**
- * A campaign: many runs of chaos, each or some of them made twice, in shards that any number of machines can make; and what they have found, as plain data, so that files of
- * many machines can be joined. Shard i of n makes every n-th run from the i-th on: together the shards make exactly the runs of the whole.
+ * A campaign consists of many chaos runs, some or all of which are repeated to check that they are deterministic. It can be divided into
+ * shards for any number of computers, whose reports are plain data and can be merged. Shard i of n makes every n-th run from run i on, so
+ * the shards together make exactly the runs of the whole campaign.
  */
 import { runScenario } from '#scenario';
 import { type ChaosOptions, type ChaosRun, chaosRun, type Failure } from './chaos.ts';
@@ -8,37 +9,38 @@ import { PROBES } from './probes.ts';
 import { STRATEGIES, type Strategy } from './swarm.ts';
 
 export interface Shard {
-  /** From 0 to `of` - 1. */
+  /** The shard's number, from 0 to `of` - 1. */
   readonly index: number;
   readonly of: number;
 }
 
-/** What shards have found. Written as JSON. */
+/** The results of one or more shards. It is stored as JSON. */
 export interface CampaignReport {
-  /** The shards that are in it, as "seed 1 shard 0/2": none is counted twice. */
+  /** The shards that the report includes, such as "seed 1 shard 0/2". They are listed so that none is counted twice. */
   parts: readonly string[];
   runs: number;
-  /** Of every run once; and all that were made, those of the second runs too. */
+  /** The number of events, with each run counted once. */
   events: number;
+  /** The number of events, including those of the repeated runs. */
   executed: number;
   seconds: number;
-  /** Runs by how their liveness phase ended. Runs that failed before have none. */
+  /** The number of runs with each outcome of the liveness phase. A run that failed before that phase is not counted. */
   liveness: Readonly<Record<string, number>>;
-  /** Situations met, in the first of the two runs. */
+  /** The number of times that each probe was reached, without the repeated runs. */
   probes: Readonly<Record<string, number>>;
   failures: readonly string[];
-  /** 32 bits, of the hashes of all runs: equal if the same runs were made, in whatever order. */
+  /** The 32-bit sum of the runs' hashes. It is the same for the same runs, in any order. */
   hash: number;
 }
 
-/** A campaign this big must have met everything. */
+/** A campaign with at least this many runs must reach every probe. */
 const PROBES_FROM = 1_000;
 
 export function emptyReport(...parts: readonly string[]): CampaignReport {
   return { parts, runs: 0, events: 0, executed: 0, seconds: 0, liveness: {}, probes: {}, failures: [], hash: 0 };
 }
 
-/** The seeds of a shard, without an end, each with the strategy that the whole campaign would give it. */
+/** Yields the seeds of a shard without end, each with the strategy that it would have in the whole campaign. */
 export function* seedsOf(
   first: number,
   { index, of }: Shard,
@@ -51,13 +53,13 @@ export function* seedsOf(
 interface CampaignRun {
   readonly run: ChaosRun;
   readonly report: CampaignReport;
-  /** The second run was another one. */
+  /** True if the repeated run differed from the first one. */
   readonly differs: boolean;
 }
 
 /**
- * One run, and what it adds to the report of its campaign. What is wrong with it is for the caller to describe. `isTwice`: it is made a second time, from its
- * scenario alone.
+ * Makes one run, and returns it with its contribution to the campaign's report. The caller adds the description of any failure. If
+ * `isTwice` is set, the run is repeated from its scenario alone.
  */
 export function campaignRun(seed: number, strategy: Strategy, isTwice: boolean, membership?: ChaosOptions['membership']): CampaignRun {
   const run = chaosRun(seed, { strategy, membership });
@@ -74,7 +76,7 @@ export function campaignRun(seed: number, strategy: Strategy, isTwice: boolean, 
   return { run, report, differs: second !== undefined && (run.hash !== second.hash || run.events !== second.number) };
 }
 
-/** What a failure is called, and its frame. */
+/** Returns the name of a failure, and the frame in which it occurred. */
 export function describeFailure(failure: Failure): { readonly what: string; readonly frame: number } {
   switch (failure.type) {
     case 'violation':
@@ -106,7 +108,7 @@ function sum(a: Readonly<Record<string, number>>, b: Readonly<Record<string, num
   return all;
 }
 
-/** A report that somebody has written; undefined: this is none. */
+/** Returns the report in a JSON text, or undefined if the text is not a report. */
 export function parseReport(text: string): CampaignReport | undefined {
   let found: unknown;
   try {
@@ -131,12 +133,11 @@ function isNumber(value: unknown): boolean {
   return typeof value === 'number' && Number.isFinite(value) && value >= 0;
 }
 
-/** What the campaign never met. */
 function unreachedProbes({ probes }: CampaignReport): readonly string[] {
   return PROBES.filter((name) => (probes[name] ?? 0) === 0);
 }
 
-/** Nothing failed, and a campaign that is big enough has met everything. */
+/** Returns true if no run failed, and the campaign either reached every probe or was too small to be required to. */
 export function isSound(report: CampaignReport): boolean {
   return report.failures.length === 0 && (report.runs < PROBES_FROM || unreachedProbes(report).length === 0);
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type ChaosRun, chaosRun } from './chaos.ts';
 import type { ExtraFault, Strategy } from './swarm.ts';
 
-/** Runs that were found before there were extraFaults go on without. */
+/** Checks a run. By default it has no extra faults, because most of these seeds were found without them. */
 function sound(seed: number, strategy: Strategy, extraFaults: readonly ExtraFault[] = []): ChaosRun {
   const run = chaosRun(seed, { strategy, extraFaults });
   expect(run.failure).toBeUndefined();

@@ -1,4 +1,4 @@
-/** One run of chaos: a safety phase in which anything may fail, then a liveness phase; the same for the same seed, on every machine. */
+/** A chaos run has a safety phase with random faults, followed by a liveness phase. A seed gives the same run on every computer. */
 import { type BreakId, Random } from '#raft';
 import type { Scenario } from '#scenario';
 import type { ClusterSetup, Frame, FrameNumber, Violation } from '#sim';
@@ -11,10 +11,10 @@ import { checkLiveness, type Liveness } from './liveness.ts';
 import { type Counts, Probes } from './probes.ts';
 import { drawSwarm, type ExtraFault, type Strategy } from './swarm.ts';
 
-/** Why a run is not right. */
+/** The reason why a run has failed. */
 export type Failure =
   | { readonly type: 'violation'; readonly violation: Violation }
-  /** Clients can tell: the call cannot be placed in any order that explains the answers. */
+  /** No order of the key's calls explains the replies that the clients got. `call` is the one that cannot be placed. */
   | { readonly type: 'not-linearizable'; readonly key: string; readonly call: number; readonly frame: FrameNumber }
   | { readonly type: 'stuck'; readonly liveness: Liveness & { outcome: 'stuck' }; readonly frame: FrameNumber };
 
@@ -22,17 +22,17 @@ export interface ChaosRun {
   readonly seed: number;
   readonly strategy: Strategy;
   readonly events: number;
-  /** Of the last frame: of two runs that are the same it is equal. */
+  /** The hash of the last frame, which is equal for equal runs. */
   readonly hash: number;
   readonly failure: Failure | undefined;
-  /** The goal was reached, in the last frame. */
+  /** True if the goal held at the end of the safety phase. */
   readonly reached: boolean;
-  /** Undefined: the run failed before, or had no liveness phase. */
+  /** It is undefined if the run had no liveness phase, for example because it failed earlier. */
   readonly liveness: Liveness['outcome'] | undefined;
   readonly probes: Counts;
-  /** The run as a scenario, with everything that was done. */
+  /** The run as a scenario, with all its commands. */
   readonly scenario: Scenario;
-  /** The same acts by their times, for whoever takes some of them away. */
+  /** The same commands with their times, which is the form that `minimise` needs. */
   readonly timed: readonly TimedCommand[];
 }
 
@@ -40,25 +40,25 @@ export interface ChaosOptions {
   readonly strategy?: Strategy;
   readonly brokenRules?: readonly BreakId[];
   readonly membership?: ClusterSetup['membership'];
-  /** Events of the safety phase; by default drawn, from 200 to 2,000. */
+  /** The number of events in the safety phase. By default it is random, from 200 to 1,799. */
   readonly events?: number;
   readonly liveness?: boolean;
-  /** By default drawn. None: the run is what it was before there were any. */
+  /** By default these are random. They have their own random stream, so turning them off does not shift the other streams. */
   readonly extraFaults?: readonly ExtraFault[];
-  /** Ends the run where it holds, as a violation would. */
+  /** Ends the run at the first frame for which it returns true, as a violation would. */
   readonly goal?: (frame: Frame) => boolean;
 }
 
-/** What the checker of histories may visit for a key whose answers the log's own order does not explain. */
+/** The number of configurations that the linearizability checker may visit for a key whose replies the log's order does not explain. */
 const CONFIGURATIONS = 200_000;
 
-/** Streams of random of one run. */
+/** The independent random streams of a run. */
 const STREAM = { length: 1, swarm: 2, faults: 3, core: 4, extraFaults: 5 };
 
 export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
   const { strategy = 'swarm', brokenRules = [], liveness = true, membership } = options;
-  const odd = new Random(seed, STREAM.extraFaults);
-  const drawn = drawSwarm(new Random(seed, STREAM.swarm), odd, strategy, brokenRules);
+  const extraRandom = new Random(seed, STREAM.extraFaults);
+  const drawn = drawSwarm(new Random(seed, STREAM.swarm), extraRandom, strategy, brokenRules);
   const swarm = {
     ...drawn,
     cluster: { ...drawn.cluster, ...(membership && { membership }) },
@@ -70,13 +70,13 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
     probes.note(frame);
     history.note(frame);
   });
-  const faults = new Random(seed, STREAM.faults);
-  safetyPhase(run, new Driver(swarm, faults, new ExtraFaults(swarm, odd)), faults, events, options.goal);
+  const faultRandom = new Random(seed, STREAM.faults);
+  safetyPhase(run, new Driver(swarm, faultRandom, new ExtraFaults(swarm, extraRandom)), faultRandom, events, options.goal);
   const reached = options.goal?.(run.head) === true;
-  const isPromised = run.head.violations.length === 0 && !restsOnClocks(swarm.cluster);
-  let failure = violationIn(run.head) ?? (isPromised ? linearizabilityIn(history) : undefined);
-  const lives = failure === undefined && !reached && liveness ? checkLiveness(run, new Random(seed, STREAM.core)) : undefined;
-  failure ??= violationIn(run.head) ?? stuck(lives, run.head.number);
+  const mustBeLinearizable = run.head.violations.length === 0 && !restsOnClocks(swarm.cluster);
+  let failure = violationIn(run.head) ?? (mustBeLinearizable ? linearizabilityIn(history) : undefined);
+  const livenessResult = failure === undefined && !reached && liveness ? checkLiveness(run, new Random(seed, STREAM.core)) : undefined;
+  failure ??= violationIn(run.head) ?? stuck(livenessResult, run.head.number);
   return {
     seed,
     strategy,
@@ -84,7 +84,7 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
     hash: run.head.hash,
     failure,
     reached,
-    liveness: lives?.outcome,
+    liveness: livenessResult?.outcome,
     probes: probes.counts,
     scenario: run.scenario(`chaos ${seed}`),
     timed: run.timed,
@@ -100,7 +100,7 @@ function safetyPhase(run: DrivenRun, driver: Driver, random: Random, events: num
   }
 }
 
-/** From 200 to 2,000: as often between 200 and 400 as between 1,000 and 2,000. */
+/** Returns a number from 200 to 1,799. It picks one of three ranges, which begin at 200, 400 and 800, so that short runs are common. */
 function drawLength(random: Random): number {
   const doubled = 200 * (1 << random.below(3));
   return doubled + random.below(doubled + 200);
@@ -112,8 +112,9 @@ export function violationIn({ violations }: Frame): Failure | undefined {
 }
 
 /**
- * A lease is as good as the clocks (thesis, 6.4.1): a leader that was paused for longer, and has been replaced, answers from its past. The monitors of a
- * simulation say "expected" there; what nobody was told of, they do not see, but it counts in a history.
+ * Returns true if reads are linearizable only as long as the clocks are right (thesis, section 6.4.1). A leader that was paused for longer
+ * than its lease, and was replaced, serves stale reads. The monitors mark those as expected, but they miss the effects of calls without a
+ * reply, which the history includes. The history of such a run is therefore not checked.
  */
 function restsOnClocks({ leaseReads, checkQuorum }: ClusterSetup): boolean {
   return leaseReads && checkQuorum;

@@ -1,15 +1,15 @@
-/** A run that is being driven: what is done to it on the way is written down, so that the run is a scenario afterwards. */
+/** A run that records the commands given to it, so that it can be turned into a scenario afterwards. */
 import type { MessageType, NodeId } from '#raft';
 import type { Act, Scenario } from '#scenario';
 import { type ClusterSetup, type Command, type Flight, type Frame, LIMITS, LocalRun, type RunOptions, type VirtualTime } from '#sim';
 
-/** A command at a time: what stays the same when other commands are taken away, while numbers of frames and messages do not. */
+/** A command with its time. Unlike the numbers of frames and messages, the time stays valid when other commands are removed. */
 export interface TimedCommand {
   readonly time: VirtualTime;
-  /** Events of exactly this time that come before it. */
+  /** The number of events at exactly this time that precede the command. */
   readonly after: number;
   readonly command: Command;
-  /** The message that the command names: the `nth` on its way (from 0) from there to there of that kind. */
+  /** The command's message, as the `nth` one (from 0) among those in flight with the same sender, receiver and type. */
   readonly about?: MessageRef;
   /** Present if the command came between two events, at exactly this time. */
   readonly at?: VirtualTime;
@@ -29,10 +29,10 @@ export class DrivenRun {
   readonly #run: LocalRun;
   readonly #acts: Act[] = [];
   readonly #watch: (frame: Frame) => void;
-  /** Events, commands aside, of the newest frame's time. */
+  /** The number of events, other than commands, that have happened at the time of the latest event. */
   #eventsNow = 0;
 
-  /** `watch` is told every frame, the first too. */
+  /** `watch` is called with every frame, including the first. */
   constructor(cluster: ClusterSetup, seed: number, watch: (frame: Frame) => void = () => undefined, options: RunOptions = {}) {
     this.cluster = cluster;
     this.seed = seed;
@@ -49,7 +49,7 @@ export class DrivenRun {
     return this.#run.due();
   }
 
-  /** One event; false when the world is quiet. */
+  /** Runs one event. Returns false if no event is due. */
   step(): boolean {
     const { time } = this.head;
     const frame = this.#run.step();
@@ -59,14 +59,14 @@ export class DrivenRun {
     return true;
   }
 
-  /** Whether all has happened that happened before the command. */
+  /** Returns true if every event that preceded the command in its original run has had its turn. */
   isTimeFor({ time, after }: TimedCommand): boolean {
     const due = this.due();
     if (due === undefined || due > time) return true;
     return due === time && this.head.time === time && this.#eventsNow >= after;
   }
 
-  /** The same command in this run; undefined if its message is not on its way here. */
+  /** Repeats a command of another run. It does nothing if the command's message is not in flight in this run. */
   actAgain({ command, about, at }: TimedCommand): void {
     if (about === undefined) this.act(command, at);
     else {
@@ -75,7 +75,10 @@ export class DrivenRun {
     }
   }
 
-  /** False once the scenario is as long as a scenario may be. `at`: a time before the next event; by default, that of the last one. */
+  /**
+   * Gives a command. Returns false, and does nothing, if the scenario already has the maximum number of commands. `at` is a time before the
+   * next event, and defaults to the time of the last one.
+   */
   act(command: Command, at?: VirtualTime): boolean {
     if (this.#acts.length >= LIMITS.acts) return false;
     this.#acts.push({ after: this.head.number, command, ...(at !== undefined && { at }) });
@@ -109,7 +112,10 @@ function isAbout({ message }: Flight, { from, to, type }: Omit<MessageRef, 'nth'
   return message.from === from && message.to === to && message.type === type;
 }
 
-/** Does each command once all that was due before it has happened; goes on until `isOver`, the world is quiet, or there are `most` frames. */
+/**
+ * Replays the commands, each after the events that preceded it. Returns true as soon as `isOver` holds. Returns false if no event is due
+ * any more, or the run has reached `most` frames.
+ */
 export function play(run: DrivenRun, timed: readonly TimedCommand[], most: number, isOver: (frame: Frame) => boolean): boolean {
   let next = 0;
   while (run.head.number < most) {

@@ -1,4 +1,4 @@
-/** What happens next in a run, drawn by random from what the swarm allows. */
+/** Chooses the commands of a chaos run at random: client requests, the faults that the swarm allows, and recoveries. */
 
 import type { ConfChangeType, NodeId, Random } from '#raft';
 import type { Command, Frame } from '#sim';
@@ -8,7 +8,6 @@ import type { ExtraFaults } from './extra-faults.ts';
 import { CommandQueue, DelayedReplies, MomentFaults } from './moments.ts';
 import { type FaultKind, pick, type Swarm } from './swarm.ts';
 
-/** What happens next in a run: undefined = nothing but what is due. */
 export class Driver {
   readonly #swarm: Swarm;
   readonly #random: Random;
@@ -27,17 +26,18 @@ export class Driver {
     this.#extraFaults = extraFaults;
   }
 
+  /** Returns the next command, or undefined if the run should continue with its next event. */
   next(run: DrivenRun): Command | undefined {
     const { head } = run;
     const planned = this.#plans.next(head);
-    const odd = planned ?? this.#extraFaults.next(head);
-    if (odd !== undefined) return odd;
+    const priority = planned ?? this.#extraFaults.next(head);
+    if (priority !== undefined) return priority;
     const { eventsPerFault, eventsPerRequest, faultKinds, strategy } = this.#swarm;
     if (strategy === 'moments') this.#plans.add(this.#momentFaults.next(head));
     if (strategy === 'museum') this.#plans.add(this.#delayedReplies.next(head));
     if (this.#random.below(eventsPerRequest) === 0) return this.#request(head);
     if (this.#random.below(eventsPerFault) !== 0) return undefined;
-    // What is down or apart comes back at the same rate as it goes.
+    // Recoveries are as frequent as faults, so that the cluster does not stay broken.
     if (this.#random.below(2) === 0) return this.#recovery(head);
     return this.#fault(head, pick(this.#random, faultKinds));
   }
@@ -61,13 +61,13 @@ export class Driver {
     };
   }
 
-  /** Mostly the leader; else whoever still believes that it leads, or anybody. */
+  /** Returns the node that gets a request. It is usually the leader, and sometimes a deposed leader or a random node. */
   #requestTarget(frame: Frame): NodeId {
     const leader = leaderOf(frame)?.id;
-    const whom = this.#random.below(6);
-    if (leader === undefined || whom === 0) return this.#any(frame);
+    const draw = this.#random.below(6);
+    if (leader === undefined || draw === 0) return this.#any(frame);
     const deposed =
-      whom < 3 ? frame.nodes.find(({ id, health, state }) => health === 'up' && state === 'StateLeader' && id !== leader) : undefined;
+      draw < 3 ? frame.nodes.find(({ id, health, state }) => health === 'up' && state === 'StateLeader' && id !== leader) : undefined;
     return deposed?.id ?? leader;
   }
 
@@ -84,10 +84,10 @@ export class Driver {
     return pick(this.#random, choices);
   }
 
-  #fault(frame: Frame, trouble: FaultKind): Command | undefined {
+  #fault(frame: Frame, kind: FaultKind): Command | undefined {
     const node = this.#victim(frame);
     const other = this.#any(frame);
-    switch (trouble) {
+    switch (kind) {
       case 'crash':
         return { type: 'crash', node, survive: { keep: this.#random.below(4), tornBytes: 8 * this.#random.below(12) } };
       case 'pause':
@@ -136,7 +136,7 @@ export class Driver {
     return pick<Command>(this.#random, [
       { type: 'partition', groups: [[node], rest] },
       { type: 'partition', groups: [side, all.filter((id) => !side.includes(id))] },
-      // One node sees all, the others only their half.
+      // One node reaches all the others, which are divided into two halves that cannot reach each other.
       { type: 'topology', cut: bridge },
     ]);
   }
@@ -152,11 +152,11 @@ export class Driver {
     ]);
   }
 
-  /** Messages that are kept for a long time and come back. */
+  /** Holds, duplicates, delays, drops or delivers a message from or to the node. */
   #message(frame: Frame, node: NodeId): Command | undefined {
-    const about = frame.flights.filter(({ status, message }) => status === 'flying' && (message.from === node || message.to === node));
-    if (about.length === 0) return undefined;
-    const { id } = pick(this.#random, about);
+    const candidates = frame.flights.filter(({ status, message }) => status === 'flying' && (message.from === node || message.to === node));
+    if (candidates.length === 0) return undefined;
+    const { id } = pick(this.#random, candidates);
     return pick<Command>(this.#random, [
       { type: 'hold', message: id },
       { type: 'duplicate', message: id },
@@ -189,7 +189,7 @@ export class Driver {
     };
   }
 
-  /** Fewer disks than a quorum are ever spoiled. */
+  /** Damages or loses the disk of a node that is down, but only ever for a minority. If no node is down, it changes a disk's capacity. */
   #disk(frame: Frame): Command | undefined {
     const down = frame.nodes.filter((node) => node.health !== 'up' && node.incarnation > 0);
     const victim = down.find(({ id }) => this.#damagedDisks.has(id)) ?? down[0];
@@ -202,9 +202,10 @@ export class Driver {
       : { type: 'damage', node: victim.id, where, bit: this.#random.below(2_000) };
   }
 
+  /** Returns the node that a fault hits. The `leader` strategy prefers the leader more strongly than the others do. */
   #victim(frame: Frame): NodeId {
-    const often = this.#swarm.strategy === 'leader' ? this.#random.below(3) > 0 : this.#random.below(4) === 0;
-    return (often ? leaderOf(frame)?.id : undefined) ?? this.#any(frame);
+    const isLeaderHit = this.#swarm.strategy === 'leader' ? this.#random.below(3) > 0 : this.#random.below(4) === 0;
+    return (isLeaderHit ? leaderOf(frame)?.id : undefined) ?? this.#any(frame);
   }
 
   #any(frame: Frame): NodeId {

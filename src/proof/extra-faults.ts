@@ -1,11 +1,13 @@
-/** Clocks that drift and links that let only some types through: what may come on top of the other troubles of a run, from a stream of its own. */
+/**
+ * Clock drift, and links that drop or hold certain message types. These come on top of a run's other faults, from their own random stream.
+ */
 import type { MessageType, Random } from '#raft';
 import { type Command, type Filter, type Frame, leaderOf, nodeOf, SENT_TYPES, TICK_PER_MILLE } from '#sim';
 import { type ExtraFault, pick, type Swarm } from './swarm.ts';
 
-/** Their like are lost or held more often than all others: what makes progress, and what says that nothing can be done. */
-const OFTEN: readonly MessageType[] = ['MsgAppResp', 'MsgVoteResp', 'MsgHeartbeatResp', 'MsgSnap', 'MsgHeartbeat', 'MsgApp'];
-const NOTHING: Filter = { drop: [], hold: [] };
+/** The types that are filtered most often, because progress and the detection of failures depend on them. */
+const COMMON_TYPES: readonly MessageType[] = ['MsgAppResp', 'MsgVoteResp', 'MsgHeartbeatResp', 'MsgSnap', 'MsgHeartbeat', 'MsgApp'];
+const NO_FILTER: Filter = { drop: [], hold: [] };
 
 export class ExtraFaults {
   readonly #extraFaults: readonly ExtraFault[];
@@ -18,13 +20,13 @@ export class ExtraFaults {
     this.#random = random;
   }
 
-  /** Half as often as other troubles. */
+  /** Returns a command at half the rate of the run's other faults and recoveries together, and otherwise undefined. */
   next(frame: Frame): Command | undefined {
     if (this.#extraFaults.length === 0 || this.#random.below(2 * this.#eventsPerFault) !== 0) return undefined;
     return pick(this.#random, this.#extraFaults) === 'clocks' ? this.#clock(frame) : this.#filter(frame);
   }
 
-  /** A clock is set right as often as wrong. */
+  /** Changes the speed of a random node's clock. A clock that is already wrong is corrected half of the time. */
   #clock({ nodes }: Frame): Command {
     const node = 1 + this.#random.below(nodes.length);
     const { least, asSetUp, most } = TICK_PER_MILLE;
@@ -34,7 +36,7 @@ export class ExtraFaults {
   }
 
   #filter(frame: Frame): Command {
-    if (frame.links.some(isFiltered) && this.#random.below(3) === 0) return { type: 'filter-all', ...NOTHING };
+    if (frame.links.some(isFiltered) && this.#random.below(3) === 0) return { type: 'filter-all', ...NO_FILTER };
     if (this.#random.below(6) === 0) return { type: 'filter-all', ...this.#types() };
     const any = () => 1 + this.#random.below(frame.nodes.length);
     const [from, to] = this.#random.below(2) === 0 ? [any(), leaderOf(frame)?.id ?? any()] : [any(), any()];
@@ -42,8 +44,8 @@ export class ExtraFaults {
   }
 
   #types(): Filter {
-    const type = pick(this.#random, this.#random.below(4) === 0 ? SENT_TYPES : OFTEN);
-    const other = pick(this.#random, OFTEN);
+    const type = pick(this.#random, this.#random.below(4) === 0 ? SENT_TYPES : COMMON_TYPES);
+    const other = pick(this.#random, COMMON_TYPES);
     const list = this.#random.below(2) === 0 || other === type ? [type] : [type, other];
     return this.#random.below(3) === 0 ? { drop: [], hold: list } : { drop: list, hold: [] };
   }

@@ -1,15 +1,19 @@
 /**
- * Is a history linearizable? Each key is a register of its own, and a history is linearizable exactly if that of each key is (Herlihy and Wing 1990),
- * so keys are checked one by one, the one with the fewest calls first.
+ * Checks whether a history is linearizable. Each key is a separate register, and a history is linearizable exactly if the history of each
+ * key is (Herlihy and Wing 1990). The keys are thus checked one by one, beginning with the one that has the fewest calls.
  *
- * Where the run has shown each call's place in the log, that order is tried first: it explains all answers of a cluster that is right, in one pass.
+ * If the run has shown each call's position in the log, that order is tried first. For a correct cluster, it explains all replies in one
+ * pass.
  */
 import type { Operation } from './operation.ts';
 import { checkKey, explains } from './wgl.ts';
 
 export type Verdict =
   | { readonly verdict: 'linearizable' }
-  /** `calls`: those of the key in the order asked; `order`: the longest beginning of a linearization of them; `blocked`: the call that cannot be placed. */
+  /**
+   * `calls` are the key's calls, in the order in which they were made. `order` is the longest prefix of a linearization, and `blocked` is
+   * the call that cannot be placed after it.
+   */
   | {
       readonly verdict: 'illegal';
       readonly key: string;
@@ -17,13 +21,13 @@ export type Verdict =
       readonly order: readonly number[];
       readonly blocked: number;
     }
-  /** Some key needs more memory than the budget allows, and none is known to be illegal. */
+  /** A key needs more configurations than the budget allows, and no key is known to be illegal. */
   | { readonly verdict: 'unknown'; readonly key: string };
 
-/** Configurations that one key may take: about 60 MB of memory. */
+/** The number of configurations that the check of one key may visit. They take about 60 MB of memory. */
 export const BUDGET = 5_000_000;
 
-/** Calls are named by their numbers in the run. */
+/** Checks every key of a history. The verdict identifies calls by their numbers in the run. */
 export function checkLinearizable(history: readonly Operation[], budget: number = BUDGET): Verdict {
   const byKey = callsByKey(history);
   let unknown: string | undefined;
@@ -39,7 +43,10 @@ export function checkLinearizable(history: readonly Operation[], budget: number 
   return unknown === undefined ? { verdict: 'linearizable' } : { verdict: 'unknown', key: unknown };
 }
 
-/** Places in `calls` in the order of the log: at one index first what was written there, then the reads. Undefined: some place is not known. */
+/**
+ * Returns the indexes of `calls` in the order of the log, with a write before the reads at its index. Returns undefined if a call's
+ * position is unknown.
+ */
 export function orderInLog(calls: readonly Operation[]): readonly number[] | undefined {
   if (calls.some(({ at }) => at === undefined)) return undefined;
   const rank = ({ at, op }: Operation) => 2 * (at ?? 0) + (op.type === 'get' ? 1 : 0);
@@ -49,7 +56,7 @@ export function orderInLog(calls: readonly Operation[]): readonly number[] | und
     .map(({ place }) => place);
 }
 
-/** The calls of each key, in the order given. */
+/** Groups the calls by key, and keeps their order. */
 export function callsByKey(history: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
   const byKey = new Map<string, Operation[]>();
   for (const operation of history) {

@@ -1,7 +1,8 @@
 /**
- * The second half of a chaos run: a core that is big enough is healed, every other trouble stays for ever, and the cluster must come to life.
+ * The liveness phase of a chaos run. It heals a set of nodes that form a quorum, called the core, and leaves all other faults in place. The
+ * cluster must then elect a leader, commit a write, and bring the core's logs up to date.
  *
- * (Troubles that always end would hide a cluster that is stuck: a node that can send but not hear, and calls elections for ever.)
+ * Healing every fault would hide some ways to get stuck, such as a node that can send but not receive, and starts elections for ever.
  */
 import { NONE, type NodeId, type Random } from '#raft';
 import type { Frame, VirtualTime } from '#sim';
@@ -11,22 +12,22 @@ import { isFiltered } from './extra-faults.ts';
 
 export type Liveness =
   | { readonly outcome: 'alive'; readonly core: readonly NodeId[] }
-  /** No set of machines whose disks are whole is a quorum of what some member believes to be the members: nothing could bring it back. */
+  /** The nodes with intact disks are not a quorum of some node's configuration, so no healing could be relied on to help. */
   | { readonly outcome: 'unrecoverable' }
-  /** Nobody who may campaign can win, by a limit that etcd has too. */
+  /** The cluster is stuck because of a known limitation, which etcd has too. */
   | { readonly outcome: 'known-limit' }
   | { readonly outcome: 'stuck'; readonly core: readonly NodeId[]; readonly missing: 'leader' | 'commit' | 'convergence' };
 
 /**
- * Bounds in election timeouts (the longest that can be drawn). Without pre-votes every hopeless candidate puts the others' timers back, and only random lets the
- * one that can win be first.
+ * The deadlines, in multiples of the longest possible election timeout. Without PreVote, every hopeless candidate resets the other nodes'
+ * timers, so the node that can win needs luck to time out first.
  */
 const LEADER_WITHIN = 10;
 const LEADER_WITHOUT_PRE_VOTE_WITHIN = 40;
 const COMMIT_WITHIN = 20;
-const ALIKE_WITHIN = 60;
+const CONVERGENCE_WITHIN = 60;
 
-/** Links and disks of machines that are healed, at most, in microseconds. */
+/** The upper limits for the links and disks of healed nodes, in microseconds. */
 const QUICK = { latency: 8_000, jitter: 6_000, flush: 1_500 };
 
 const ALIVE = 'alive';
@@ -39,34 +40,37 @@ export function checkLiveness(run: DrivenRun, random: Random): Liveness {
   const timeout = (electionTick + electionSpread) * tick;
   const within = (timeouts: number, holds: () => boolean) => until(run, timeouts * timeout, core, holds);
   const stuck = (missing: 'leader' | 'commit' | 'convergence'): Liveness =>
-    isDeadlocked(run.head, core) || isLedByStranger(run) || isLedByUnheard(run.head, core)
+    isDeadlocked(run.head, core) || isLedByRemovedNode(run) || isLedThroughFilter(run.head, core)
       ? { outcome: 'known-limit' }
       : { outcome: 'stuck', core, missing };
   const patience = run.cluster.preVote ? LEADER_WITHIN : LEADER_WITHOUT_PRE_VOTE_WITHIN;
   if (!within(patience, () => leaderOf(run.head) !== undefined)) return stuck('leader');
   const catchingUp = Math.ceil((backlogOf(run.head, core) * roundTrip(run)) / timeout);
   if (!within(COMMIT_WITHIN + catchingUp, writer(run))) return stuck('commit');
-  if (!within(ALIKE_WITHIN + catchingUp, () => isAlike(run.head, core))) return stuck('convergence');
+  if (!within(CONVERGENCE_WITHIN + catchingUp, () => hasConverged(run.head, core))) return stuck('convergence');
   return { outcome: 'alive', core };
 }
 
-/** Entries that the member in the core with the fewest does not have. One at a time, if messages and windows are that small, each needs a round trip. */
+/**
+ * Returns the distance from the lowest commit index in the core to the end of the longest log. With small messages and windows, each of
+ * those entries needs its own round trip.
+ */
 function backlogOf({ nodes }: Frame, core: readonly NodeId[]): number {
-  const ends = nodes.filter(({ id }) => core.includes(id)).map(({ commit }) => commit);
-  return Math.max(...nodes.map(({ log }) => lastIndexOf(log))) - Math.min(...ends);
+  const commits = nodes.filter(({ id }) => core.includes(id)).map(({ commit }) => commit);
+  return Math.max(...nodes.map(({ log }) => lastIndexOf(log))) - Math.min(...commits);
 }
 
-/** At most, between healed machines: there, to the disk, and back. */
+/** Returns the longest time that a request between healed nodes takes, including the fsync and the reply. */
 function roundTrip({ cluster }: DrivenRun): VirtualTime {
   return 2 * (QUICK.latency + QUICK.jitter) + QUICK.flush + cluster.flushJitter;
 }
 
 /**
- * Writes, and says whether anybody has applied it. Every leader is asked once, and again when that has come to nothing: the bound is on the cluster, not on
- * one request.
+ * Returns a function that requests a write, and tells whether any node has applied it. The request is repeated for each new leader, and
+ * whenever it has ended without effect, because the deadline applies to the cluster and not to one request.
  */
 function writer(run: DrivenRun): () => boolean {
-  let asked = '';
+  let askedLeader = '';
   return () => {
     const { nodes, calls } = run.head;
     if (nodes.some(({ pairs }) => pairs.has(ALIVE))) return true;
@@ -74,24 +78,27 @@ function writer(run: DrivenRun): () => boolean {
     if (leader === undefined || leader.leadTransferee !== NONE) return false;
     const last = calls.findLast(({ op }) => op.key === ALIVE);
     const isOver = last !== undefined && last.status !== 'pending';
-    if (asked === `${leader.id} ${leader.term}` && !isOver) return false;
-    asked = `${leader.id} ${leader.term}`;
+    if (askedLeader === `${leader.id} ${leader.term}` && !isOver) return false;
+    askedLeader = `${leader.id} ${leader.term}`;
     run.act({ type: 'request', node: leader.id, op: { type: 'put', key: ALIVE, value: '1' } });
     return false;
   };
 }
 
-/** A known limit of a leader that stays when it has been removed (etcd #11038): it takes no proposals, and its heartbeats keep the others quiet. */
-function isLedByStranger(run: DrivenRun): boolean {
+/**
+ * Detects a known limitation (etcd #11038): a removed leader that does not step down rejects proposals, while its heartbeats prevent an
+ * election.
+ */
+function isLedByRemovedNode(run: DrivenRun): boolean {
   const leader = leaderOf(run.head);
   return leader !== undefined && !run.cluster.stepDownOnRemoval && !leader.conf.voters.includes(leader.id);
 }
 
 /**
- * A known limit of every leader: one outside the core whose heartbeats go through and are answered stays, though the type that it needs is lost on its links
- * (a filter there stays for ever). Preset answers-lost.
+ * Detects a known limitation: a leader outside the core stays in office as long as its heartbeats are answered, even though a filter on its
+ * links drops a message type that it needs. The preset `answers-lost` shows this.
  */
-function isLedByUnheard(frame: Frame, core: readonly NodeId[]): boolean {
+function isLedThroughFilter(frame: Frame, core: readonly NodeId[]): boolean {
   const leader = leaderOf(frame)?.id ?? NONE;
   if (leader === NONE || core.includes(leader)) return false;
   return frame.links.some((link) => {
@@ -101,8 +108,8 @@ function isLedByUnheard(frame: Frame, core: readonly NodeId[]): boolean {
 }
 
 /**
- * A known limit of changing members when entries are applied (etcd #12359): a former voter that may not campaign any more holds entries that nobody else
- * has, and all who may campaign still need its vote.
+ * Detects a known limitation of applying membership changes late (etcd #12359): a former voter, which may no longer campaign, has entries
+ * that no other node has, and every possible candidate still needs its vote.
  */
 export function isDeadlocked({ nodes }: Frame, core: readonly NodeId[]): boolean {
   const members = nodes.filter(({ id, health }) => core.includes(id) && health === 'up');
@@ -118,15 +125,18 @@ export function isDeadlocked({ nodes }: Frame, core: readonly NodeId[]): boolean
   });
 }
 
-/** Machines that can be healed, less some of them, as long as the rest is a quorum of every configuration that a member is under. */
+/**
+ * Returns a random subset of the nodes that can be healed, which is a quorum of each such node's configuration, or undefined if there is
+ * none.
+ */
 function chooseCore(frame: Frame, random: Random): readonly NodeId[] | undefined {
-  const whole = frame.nodes.filter(({ faults, incarnation, failure }) => {
+  const healable = frame.nodes.filter(({ faults, incarnation, failure }) => {
     return incarnation > 0 && !faults.lost && !faults.damaged && failure?.code !== 'assumption-broken';
   });
-  let core = whole.map(({ id }) => id);
-  const isEnough = (ids: readonly NodeId[]) => whole.every(({ conf }) => hasMajority(conf, (id) => ids.includes(id)));
+  let core = healable.map(({ id }) => id);
+  const isEnough = (ids: readonly NodeId[]) => healable.every(({ conf }) => hasMajority(conf, (id) => ids.includes(id)));
   if (core.length === 0 || !isEnough(core)) return undefined;
-  // A leader whose quorum is untouched stays, so it is one of those that are healed.
+  // A leader that still has its quorum is never replaced, so the leader is not left out.
   const leader = leaderOf(frame)?.id;
   for (const id of core.filter((other) => other !== leader)) {
     const without = core.filter((other) => other !== id);
@@ -148,7 +158,7 @@ function heal(run: DrivenRun, core: readonly NodeId[]): void {
         const quick = { latency: Math.min(latency, QUICK.latency), jitter: Math.min(jitter, QUICK.jitter) };
         run.act({ type: 'link', from: node, to, both: true, ...quick, loss: 0, duplicate: 0, reorder: false, hold: false });
       } else if (!(preVote && checkQuorum)) {
-        // Without pre-votes and the quorum check an outsider may disturb for ever: a known limit of Raft, not a fault.
+        // Without PreVote and CheckQuorum, a node outside the core can disrupt it for ever. That is a known limitation of Raft.
         run.act({ type: 'cut', from: node, to, both: true });
       }
     }
@@ -159,12 +169,12 @@ function heal(run: DrivenRun, core: readonly NodeId[]): void {
     if (wrong) run.act({ type: 'tick-period', node, perMille: TICK_PER_MILLE.asSetUp });
     const view = nodeOf(run.head.nodes, node);
     if (view?.paused === true) run.act({ type: 'resume', node });
-    // A disk that has work for long is replaced by a quick one with the same content.
+    // An fsync in progress may be a very slow one. A crash that keeps all writes ends it.
     if ((view?.flushDue ?? 0) > 0) run.act({ type: 'crash', node, survive: { keep: 1_000_000, tornBytes: 0 } });
     if (nodeOf(run.head.nodes, node)?.health !== 'up') run.act({ type: 'restart', node });
   }
   for (const { id, progress } of run.head.nodes) {
-    // What a mute transport had kept for itself.
+    // A transport that was muted has not reported the outcome of its snapshots, so the leader would wait for ever.
     for (const peer of progress)
       if (peer.state === 'StateSnapshot') run.act({ type: 'report-snapshot', node: id, peer: peer.id, ok: false });
   }
@@ -173,12 +183,12 @@ function heal(run: DrivenRun, core: readonly NodeId[]): void {
   }
 }
 
-/** Runs on for at most `micros`, until `holds`. A world that has become quiet changes no more. */
+/** Runs for at most `micros`, until `holds` returns true. It stops early if no event is due, because nothing can change then. */
 function until(run: DrivenRun, micros: VirtualTime, core: readonly NodeId[], holds: () => boolean): boolean {
   const end = run.head.time + micros;
   while (!holds()) {
     if (run.head.time > end || !run.step()) return holds();
-    // A flush that was bound to fail has failed now: somebody starts the machine again.
+    // An fsync that was set to fail before the healing has now stopped a node of the core.
     const stopped = run.head.nodes.find(
       ({ id, health, failure }) => core.includes(id) && health === 'stopped' && failure?.code === 'flush-failed',
     );
@@ -187,8 +197,11 @@ function until(run: DrivenRun, micros: VirtualTime, core: readonly NodeId[], hol
   return true;
 }
 
-/** The members in the core have the leader's log, committed and applied to its end. A leader outside may never reach some of them. */
-function isAlike(frame: Frame, core: readonly NodeId[]): boolean {
+/**
+ * Returns true if every member in the core has committed and applied the leader's whole log. A leader outside the core may never reach some
+ * of them, so it passes too.
+ */
+function hasConverged(frame: Frame, core: readonly NodeId[]): boolean {
   const leader = leaderOf(frame);
   if (leader === undefined) return false;
   if (!core.includes(leader.id)) return true;

@@ -1,7 +1,8 @@
 /**
- * From a run that fails to a small one that fails in the same way: fewer commands (ddmin, Zeller and Hildebrandt 2002), a smaller cluster, plainer options.
+ * Shrinks a failing run to a small one that fails in the same way. It removes commands (ddmin, Zeller and Hildebrandt 2002) and nodes, and
+ * resets options to their defaults.
  *
- * Commands are kept with their times, not with the frames they follow, so that taking one away leaves the others where they were.
+ * Commands are placed by their times and not by frame numbers, so that removing one does not move the others.
  */
 import type { Scenario } from '#scenario';
 import { type ClusterSetup, type Command, DEFAULT_SETUP, type Frame } from '#sim';
@@ -13,26 +14,26 @@ interface Attempt {
   readonly timed: readonly TimedCommand[];
 }
 
-/** True at the frame in which the run has failed, and in the same way. */
+/** Returns true for a frame that shows the original failure. */
 type Fails = (frame: Frame) => boolean;
 
 export interface Minimised {
   readonly scenario: Scenario;
-  /** The frame in which it fails. */
+  /** The frame in which the scenario fails. */
   readonly frame: number;
-  /** Runs that were tried. */
+  /** The number of runs that were tried. */
   readonly tried: number;
 }
 
-/** How far it is. `acts`: of the smallest run so far that fails. */
+/** `acts` is the number of commands in the smallest failing run so far. */
 export interface MinimiseProgress {
   readonly tried: number;
   readonly acts: number;
 }
 
 /**
- * Undefined if the run does not fail by its times. `most`: events that a run may take; `budget`: runs to try. A generator: it stops after every
- * run, so that whoever asks can breathe, or give up.
+ * Returns the smallest failing run found, or undefined if the attempt does not fail when it is replayed. A run may take `most` events, and
+ * at most `budget` runs are tried. It yields after each run, so that its caller can report progress or give up.
  */
 export function* minimise(
   attempt: Attempt,
@@ -50,7 +51,7 @@ export function* minimise(
   if (first === undefined) return undefined;
   for (let round = 0; round < 3; round++) {
     const before = size(best);
-    for (const candidates of [plainer, smaller]) {
+    for (const candidates of [withDefaultOption, withoutLastNode]) {
       for (const candidate of candidates(best)) {
         if (tried >= budget) break;
         if (attemptFails(candidate)) best = candidate;
@@ -83,20 +84,20 @@ function isPlain(cluster: ClusterSetup, name: keyof ClusterSetup): boolean {
   return cluster[name] === DEFAULT_SETUP[name] || name === 'voters' || name === 'brokenRules' || Array.isArray(cluster[name]);
 }
 
-/** One option less that differs from what is usual. */
-function* plainer(attempt: Attempt): Generator<Attempt> {
+/** Yields the attempt once for each option that differs from its default, with that option reset. */
+function* withDefaultOption(attempt: Attempt): Generator<Attempt> {
   const names = Object.keys(attempt.cluster) as (keyof ClusterSetup)[];
   for (const name of names) {
     if (isPlain(attempt.cluster, name)) continue;
-    // A lease needs the quorum check, and both go together.
+    // Lease-based reads need CheckQuorum, so that option is not removed on its own.
     const cluster = { ...attempt.cluster, [name]: DEFAULT_SETUP[name] };
     if (cluster.leaseReads && !cluster.checkQuorum && attempt.cluster.checkQuorum) continue;
     yield { ...attempt, cluster };
   }
 }
 
-/** The last founder less, and every command that names it. */
-function* smaller(attempt: Attempt): Generator<Attempt> {
+/** Yields the attempt without its last initial node, and without the commands that name it. Partitions and topologies are kept. */
+function* withoutLastNode(attempt: Attempt): Generator<Attempt> {
   const { voters, learners } = attempt.cluster;
   if (voters <= 1) return;
   const gone = voters + learners;

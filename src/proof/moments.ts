@@ -1,6 +1,6 @@
 /**
- * Troubles that come when it matters, not by the clock: right after an election, a vote, an append or a commit; and replies that are kept and come back
- * to whoever leads, or asks for votes, by then.
+ * Two strategies that time their faults by the cluster's state. `MomentFaults` strikes right after an election, a vote, an append or a
+ * commit. `DelayedReplies` keeps copies of messages, and delivers them much later, when the receiver may have another role or term.
  */
 
 import type { Message, MessageType, NodeId, Random } from '#raft';
@@ -8,10 +8,10 @@ import type { Command, Frame, MessageId, NodeView } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
 import { pick } from './swarm.ts';
 
-/** What comes next once something is known that the command before it brings about. */
+/** A command that is computed only when its turn comes, because it depends on the effect of the previous command. */
 type Planned = (frame: Frame) => Command | undefined;
 
-/** Commands that belong together, one after the other. */
+/** A queue of commands that are given one directly after another. */
 export class CommandQueue {
   readonly #planned: Planned[] = [];
 
@@ -30,7 +30,7 @@ export class CommandQueue {
 
 type CriticalMoment = 'elected' | 'voted' | 'appended' | 'committed' | 'changed' | 'installed';
 
-/** Of so many moments of a kind one is seized, on average. */
+/** On average, one in this many moments of each kind gets a fault. */
 const MOMENTS_PER_FAULT: Readonly<Record<CriticalMoment, number>> = {
   elected: 2,
   voted: 6,
@@ -48,14 +48,14 @@ export class MomentFaults {
     this.#random = random;
   }
 
-  /** What is done about the newest frame. */
+  /** Returns the commands with which to react to the latest frame. */
   next(frame: Frame): readonly Command[] {
     const before = this.#before;
     this.#before = frame;
     const { event } = frame;
     if (event.type === 'command' || event.type === 'origin' || before === undefined) return this.#hastenElection(frame);
-    const [was, is] = [nodeOf(before.nodes, event.node), nodeOf(frame.nodes, event.node)];
-    const moment = was !== undefined && is !== undefined && is.health === 'up' ? momentOf(was, is) : undefined;
+    const [previous, current] = [nodeOf(before.nodes, event.node), nodeOf(frame.nodes, event.node)];
+    const moment = previous !== undefined && current !== undefined && current.health === 'up' ? momentOf(previous, current) : undefined;
     if (moment === undefined || this.#random.below(MOMENTS_PER_FAULT[moment]) !== 0) return this.#hastenElection(frame);
     return this.#faultAt(frame, event.node);
   }
@@ -81,7 +81,7 @@ export class MomentFaults {
     ]);
   }
 
-  /** Without a leader nothing happens for long: somebody who could lead asks for it. */
+  /** Sometimes makes a node campaign if there is no leader, because little happens until an election timeout expires. */
   #hastenElection(frame: Frame): readonly Command[] {
     if (leaderOf(frame) !== undefined || this.#random.below(16) !== 0) return [];
     const ready = frame.nodes.filter(({ health, paused, promotable }) => health === 'up' && !paused && promotable);
@@ -89,16 +89,16 @@ export class MomentFaults {
   }
 }
 
-function momentOf(was: NodeView, is: NodeView): CriticalMoment | undefined {
-  if (is.state === 'StateLeader' && was.state !== 'StateLeader') return 'elected';
-  if (is.conf !== was.conf) return 'changed';
-  if (is.log.snapshot.index > was.log.snapshot.index) return 'installed';
-  if (is.commit > was.commit && is.state === 'StateLeader') return 'committed';
-  if (is.vote !== was.vote && is.vote !== 0) return 'voted';
-  return is.log !== was.log ? 'appended' : undefined;
+function momentOf(previous: NodeView, current: NodeView): CriticalMoment | undefined {
+  if (current.state === 'StateLeader' && previous.state !== 'StateLeader') return 'elected';
+  if (current.conf !== previous.conf) return 'changed';
+  if (current.log.snapshot.index > previous.log.snapshot.index) return 'installed';
+  if (current.commit > previous.commit && current.state === 'StateLeader') return 'committed';
+  if (current.vote !== previous.vote && current.vote !== 0) return 'voted';
+  return current.log !== previous.log ? 'appended' : undefined;
 }
 
-/** Kept replies, at most. */
+/** The maximum number of copies that are held at once. */
 const MAX_HELD_COPIES = 12;
 const DELAYED_TYPES: readonly MessageType[] = [
   'MsgAppResp',
@@ -110,7 +110,7 @@ const DELAYED_TYPES: readonly MessageType[] = [
   'MsgReadIndexResp',
 ];
 
-/** Copies of messages are kept and come back later. The messages themselves arrive. */
+/** Holds copies of messages, and delivers them later. The original messages arrive as usual. */
 export class DelayedReplies {
   readonly #random: Random;
   readonly #kinds: readonly MessageType[];
@@ -123,32 +123,38 @@ export class DelayedReplies {
   next(frame: Frame): readonly (Command | Planned)[] {
     const { event, flights, nodes } = frame;
     if (event.type === 'command') return [];
-    const kept = flights.filter(({ status, copyOf }) => status === 'held' && copyOf > 0);
-    const wanted = kept.filter(({ message }) => isWanted(nodeOf(nodes, message.to), message));
+    const copies = flights.filter(({ status, copyOf }) => status === 'held' && copyOf > 0);
+    const wanted = copies.filter(({ message }) => isWanted(nodeOf(nodes, message.to), message));
     if (wanted.length > 0 && this.#random.below(8) === 0) return [{ type: 'deliver', message: pick(this.#random, wanted).id }];
     if (this.#random.below(24) === 0) return this.#depose(frame);
-    if (kept.length >= MAX_HELD_COPIES || this.#random.below(4) !== 0) return [];
+    if (copies.length >= MAX_HELD_COPIES || this.#random.below(4) !== 0) return [];
     const newest = flights.findLast(
       ({ status, copyOf, message }) => status === 'flying' && copyOf === 0 && this.#kinds.includes(message.type),
     );
-    if (newest === undefined || kept.some(({ copyOf }) => copyOf === newest.id)) return [];
+    if (newest === undefined || copies.some(({ copyOf }) => copyOf === newest.id)) return [];
     return [{ type: 'duplicate', message: newest.id }, keepCopyOf(newest.id)];
   }
 
-  /** The leader hears nobody and reaches nobody, and what is kept for it is not lost with its links. Another one asks for votes. */
+  /**
+   * Isolates the leader and makes another node campaign, or heals the network if a link is already held. The links are held and not cut, so
+   * that the copies on them are not lost.
+   */
   #depose(frame: Frame): readonly Command[] {
     const leader = leaderOf(frame);
     const rest = frame.nodes.filter(({ id, health }) => id !== leader?.id && health === 'up');
     if (rest.length === 0) return [];
     const next: Command = { type: 'campaign', node: pick(this.#random, rest).id };
     if (leader === undefined) return [next];
-    const clogged = frame.links.some(({ hold }) => hold);
-    if (clogged) return [{ type: 'heal-all' }];
+    const isLinkHeld = frame.links.some(({ hold }) => hold);
+    if (isLinkHeld) return [{ type: 'heal-all' }];
     return [...rest.map(({ id }): Command => ({ type: 'link', from: leader.id, to: id, both: true, hold: true })), next];
   }
 }
 
-/** A reply is for a leader, or who would be one; all else for a follower. It is old, or as old as its receiver. */
+/**
+ * Returns true if a held copy is worth delivering: a follower's reply to a leader or candidate, or any other message to a follower.
+ * Its term must not be newer than the receiver's.
+ */
 function isWanted(node: NodeView | undefined, { type, term }: Message): boolean {
   if (node === undefined || node.health !== 'up') return false;
   const isReply = type.endsWith('Resp') && type !== 'MsgReadIndexResp';

@@ -1,17 +1,17 @@
-/** What clients asked and were told: the history that a client sees, whatever the cluster did. */
+/** The operations of a client history, which is the input of the linearizability checker. */
 import type { ClientOp } from '#node';
 import type { Index } from '#raft';
 import type { FrameNumber } from '#sim';
 
-/** A frame that never comes. */
+/** The end of a call that never ends. */
 export const NEVER = Number.POSITIVE_INFINITY;
 
 export type OperationResult =
-  /** `value`: what a get found, or what stood there before a put, delete or cas that took effect. */
+  /** `value` is the value that a get has read, or that a put, a delete or a successful cas has replaced. */
   | { readonly type: 'found'; readonly value: string | null }
-  /** A cas that found something else. */
+  /** A cas has found a value other than the expected one. */
   | { readonly type: 'mismatch' }
-  /** Nobody has been told. */
+  /** The client got no reply. */
   | { readonly type: 'unknown' };
 
 /** One call that took effect, or may have. */
@@ -19,11 +19,11 @@ export interface Operation {
   /** The number of the call in its run. */
   readonly call: number;
   readonly op: ClientOp;
-  /** The frame in which it was asked. */
+  /** The frame in which the call was made. */
   readonly asked: FrameNumber;
-  /** The frame in which the answer came; NEVER: it did not, or nobody knows that it did. */
+  /** The frame in which the reply came, or in which a call without a reply was applied. It is `NEVER` if neither is known. */
   readonly ended: FrameNumber;
   readonly result: OperationResult;
-  /** Where it stands in the log, if the run has shown it: a write at its entry, a read behind what was applied when it was served. */
+  /** The call's position in the log, if the run has shown it: a write's own index, or the applied index at which a read was served. */
   readonly at?: Index;
 }

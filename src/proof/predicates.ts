@@ -1,6 +1,6 @@
 /**
- * Situations that somebody may want to see, as goals of a search: some are legal and surprise people, some can only happen where a rule is broken, and some
- * are waits that never end. A goal is asked for every frame of a run, in order; what it remembers begins anew with every run.
+ * The situations that a user can search for. Some are legal but surprising, some need a broken rule, and some are very long waits. A goal
+ * is called with every frame of a run in order, and resets its state when a new run begins.
  */
 import { type Frame, LIMITS, lastIndexOf, type NodeView, type PropertyName, type VirtualTime } from '#sim';
 import type { SearchGoal } from './search.ts';
@@ -17,10 +17,10 @@ export const PREDICATES = [
 ] as const;
 export type PredicateName = (typeof PREDICATES)[number];
 
-/** What each wait may last, in election timeouts (the shortest that can be drawn). */
+/** A wait counts as stuck after this many of the shortest election timeouts. */
 const PATIENCE = 10;
 
-/** `timeout`: the shortest election timeout of the clusters searched, in microseconds of virtual time. */
+/** Returns the goal with the given name. `timeout` is the shortest election timeout of the searched clusters, in virtual microseconds. */
 export function goalOf(name: PredicateName, timeout: VirtualTime): SearchGoal {
   const patience = PATIENCE * timeout;
   switch (name) {
@@ -49,21 +49,21 @@ export function goalOf(name: PredicateName, timeout: VirtualTime): SearchGoal {
   }
 }
 
-/** What is broken when an entry that was committed is not there any more. */
+/** The properties that the loss of a committed entry violates. */
 const LOST: readonly PropertyName[] = ['committed-kept', 'leader-completeness', 'state-machine-safety', 'recovered'];
 
 function breaks({ violations }: Frame, properties: readonly PropertyName[]): boolean {
   return violations.some(({ property, expected }) => !expected && properties.includes(property));
 }
 
-/** True once `holds` has held for so long, at every frame; it begins anew when `mark` changes. */
+/** Returns a predicate that is true once `holds` has been true in every frame for `micros`. The wait restarts when `mark` changes. */
 function lasting(holds: (frame: Frame) => boolean, micros: VirtualTime, mark: (frame: Frame) => number = () => 0): SearchGoal['holds'] {
   let since = 0;
   let seen: number = LIMITS.frames;
   let last = 0;
   return (frame) => {
     const now = mark(frame);
-    // A smaller number than before: another run.
+    // A lower frame number than before means that a new run has begun.
     if (frame.number < seen || now !== last || !holds(frame)) since = frame.time;
     seen = frame.number;
     last = now;
@@ -83,12 +83,12 @@ function mostAreUp(nodes: readonly NodeView[]): boolean {
   return nodes.filter(({ health, paused }) => health === 'up' && !paused).length * 2 > nodes.length;
 }
 
-/** Somebody leads and has more than is committed. */
+/** Returns true if a majority is running, and a leader has uncommitted entries. */
 function waitsForCommit({ nodes }: Frame): boolean {
   return mostAreUp(nodes) && nodes.some((node) => leads(node) && lastIndexOf(node.log) > node.commit);
 }
 
-/** Another candidate of the same term has as many votes, and together they have them all. */
+/** Returns true if the node and another candidate of the same term each have exactly half of the votes. */
 function isTied(node: NodeView, nodes: readonly NodeView[]): boolean {
   if (node.state !== 'StateCandidate') return false;
   const { voters } = node.conf;

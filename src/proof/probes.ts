@@ -1,28 +1,31 @@
-/** Rare situations, counted: a campaign that never saw one of them has not tried it, whatever else it says. */
+/**
+ * Probes count rare situations in chaos runs. A campaign that has never reached one of them has not tested it, even if all its runs pass.
+ */
 import type { AnyFact } from '#node';
 import { entryAt, type Flight, type Frame, type LinkView, type NodeView, nodeOf, TICK_PER_MILLE } from '#sim';
 
-/** What each fact of the core or the machine, where it occurs, is called: its own name. */
+/** The number of times that each probe was reached. A fact counts under the name of its type. */
 export type Counts = Map<string, number>;
 
+/** Tests for a situation, given the event's node before and after the event. */
 type Holds = (before: NodeView, after: NodeView, frame: Frame) => boolean;
 type Situations = readonly (readonly [name: string, holds: Holds])[];
 
 const always: Holds = () => true;
-const led: Holds = (before) => before.state === 'StateLeader';
+const wasLeader: Holds = (before) => before.state === 'StateLeader';
 
-/** What a command met, by its type. */
+/** The probes for commands, by the type of the command. */
 const COMMANDS: Readonly<Record<string, Situations>> = {
   crash: [
-    ['a leader crashes', led],
+    ['a leader crashes', wasLeader],
     ['a candidate crashes', isCandidate],
     ['a leader crashes before its own flush', (before) => before.state === 'StateLeader' && before.durable.unsyncedOps > 0],
     ['a crash while joint', isJoint],
   ],
-  pause: [['a leader is paused', led]],
+  pause: [['a leader is paused', wasLeader]],
   'tick-period': [
-    ['a leader’s clock is slow', (before, after) => before.state === 'StateLeader' && isSlow(after)],
-    ['a clock is set right', (before, after) => before.faults.tickPerMille !== after.faults.tickPerMille && isRight(after)],
+    ['a leader’s clock is slow', (before, after) => before.state === 'StateLeader' && hasSlowClock(after)],
+    ['a clock is set right', (before, after) => before.faults.tickPerMille !== after.faults.tickPerMille && hasCorrectClock(after)],
   ],
   resume: [
     [
@@ -32,7 +35,7 @@ const COMMANDS: Readonly<Record<string, Situations>> = {
   ],
 };
 
-/** What happened otherwise, by the type of event. */
+/** The probes for other events, by the type of the event. */
 const EVENTS: Readonly<Record<string, Situations>> = {
   retry: [['a request is retried', always]],
   'call-timeout': [['a result stays unknown', always]],
@@ -49,7 +52,7 @@ const EVENTS: Readonly<Record<string, Situations>> = {
   ],
 };
 
-/** What a machine noticed, by the type of fact. */
+/** The probes for facts, by the type of the fact. */
 const NOTICED: Readonly<Record<string, readonly (readonly [name: string, holds: (fact: AnyFact, after: NodeView) => boolean])[]>> = {
   Crashed: [
     ['a crash takes what was not flushed', (fact) => fact.type === 'Crashed' && fact.lostOps > 0],
@@ -60,11 +63,11 @@ const NOTICED: Readonly<Record<string, readonly (readonly [name: string, holds: 
     ['a start from a snapshot', (fact) => fact.type === 'Recovered' && fact.snapshot.index > 0],
     ['a start sets a snapshot file aside', (fact) => fact.type === 'Recovered' && fact.setAside.length > 0],
   ],
-  ReadServed: [['a machine with a slow clock serves a read', (_fact, after) => isSlow(after)]],
+  ReadServed: [['a machine with a slow clock serves a read', (_fact, after) => hasSlowClock(after)]],
   SnapshotTaken: [['a snapshot is taken while joint', (_fact, after) => isJoint(after)]],
 };
 
-/** Ways in which a machine stops. */
+/** The probes for the failures that stop a node, by the code of the failure. */
 const FAILURES: Readonly<Record<string, string>> = {
   'log-damaged': 'a damaged log is refused',
   'disk-full': 'a full disk stops a machine',
@@ -74,10 +77,10 @@ const FAILURES: Readonly<Record<string, string>> = {
 const ELECTED: Situations = [
   ['two leaders at once', (_before, _after, { nodes }) => nodes.filter(leads).length > 1],
   ['a leader is elected while joint', (_before, after) => isJoint(after)],
-  ['a leader is elected with a fast clock', (_before, after) => !isSlow(after) && !isRight(after)],
+  ['a leader is elected with a fast clock', (_before, after) => !hasSlowClock(after) && !hasCorrectClock(after)],
 ];
 
-/** Changes of members, seen where a configuration changes. */
+/** The probes that are checked when a node's configuration changes. */
 const MEMBERS: Situations = [
   ['a joint configuration', (before, after) => !isJoint(before) && isJoint(after)],
   ['a joint configuration is left', (before, after) => isJoint(before) && !isJoint(after) && after.health === 'up'],
@@ -88,7 +91,7 @@ const MEMBERS: Situations = [
   ['a learner becomes a voter', (before, after) => before.conf.learners.some((id) => after.conf.voters.includes(id))],
 ];
 
-/** What became of a message just sent. */
+/** The probes that are checked for each message that has just been sent. */
 const SENT: readonly (readonly [name: string, holds: (flight: Flight, frame: Frame) => boolean])[] = [
   ['a message is lost by its type', ({ lostBy }) => lostBy === 'filter'],
   [
@@ -97,8 +100,8 @@ const SENT: readonly (readonly [name: string, holds: (flight: Flight, frame: Fra
   ],
 ];
 
-/** What a leader believes, seen where that changes. */
-const BELIEFS: Situations = [
+/** The probes that are checked when a leader's record of its followers' progress changes. */
+const PROGRESS: Situations = [
   ['a follower goes from Replicate to Probe', changes('StateReplicate', 'StateProbe')],
   ['a follower goes from Probe to Replicate', changes('StateProbe', 'StateReplicate')],
   ['a follower goes from Probe to Snapshot', changes('StateProbe', 'StateSnapshot')],
@@ -109,7 +112,7 @@ const BELIEFS: Situations = [
 
 const COMMITTED: Situations = [['entries of an older term are committed', commitsOlder]];
 
-/** Facts that the troubles of a swarm bring about in a campaign of any size. */
+/** The facts that the random faults are expected to cause in any large campaign. */
 const FACTS = [
   'BecamePreCandidate',
   'BecameCandidate',
@@ -163,14 +166,23 @@ const FACTS = [
 
 const namesOf = (tables: readonly (readonly (readonly [name: string, holds: unknown])[])[]) => tables.flat().map(([name]) => name);
 
-/** Everything that a campaign must have seen. */
+/** The names of all probes that a campaign must reach. */
 export const PROBES: readonly string[] = [
-  ...namesOf([...Object.values(COMMANDS), ...Object.values(EVENTS), ...Object.values(NOTICED), ELECTED, MEMBERS, BELIEFS, COMMITTED, SENT]),
+  ...namesOf([
+    ...Object.values(COMMANDS),
+    ...Object.values(EVENTS),
+    ...Object.values(NOTICED),
+    ELECTED,
+    MEMBERS,
+    PROGRESS,
+    COMMITTED,
+    SENT,
+  ]),
   ...Object.values(FAILURES),
   ...FACTS,
 ];
 
-/** Counts what is seen in a run. Only what has changed is looked at. */
+/** Counts the probes that a run reaches. In each frame, it examines only the event's node, its facts and the new messages. */
 export class Probes {
   readonly counts: Counts = new Map();
   #before: Frame | undefined;
@@ -206,7 +218,7 @@ export class Probes {
     }
     if (becomesLeader(was, is)) this.#check(ELECTED, was, is, frame);
     if (was.conf !== is.conf) this.#check(MEMBERS, was, is, frame);
-    if (was.progress !== is.progress) this.#check(BELIEFS, was, is, frame);
+    if (was.progress !== is.progress) this.#check(PROGRESS, was, is, frame);
     if (was.commit < is.commit) this.#check(COMMITTED, was, is, frame);
   }
 
@@ -224,11 +236,11 @@ function isCandidate({ state }: NodeView): boolean {
   return state === 'StateCandidate' || state === 'StatePreCandidate';
 }
 
-function isRight({ faults }: NodeView): boolean {
+function hasCorrectClock({ faults }: NodeView): boolean {
   return faults.tickPerMille === TICK_PER_MILLE.asSetUp;
 }
 
-function isSlow({ faults }: NodeView): boolean {
+function hasSlowClock({ faults }: NodeView): boolean {
   return faults.tickPerMille > TICK_PER_MILLE.asSetUp;
 }
 
@@ -254,7 +266,7 @@ function changes(from: NodeView['progress'][number]['state'], to: NodeView['prog
     after.progress.some((peer) => peer.state === to && before.progress.some((was) => was.id === peer.id && was.state === from));
 }
 
-/** By counting an entry of its own term, a leader commits what it took over. */
+/** Returns true if a leader commits entries of an earlier term, which it does by committing an entry of its own term. */
 function commitsOlder(before: NodeView, { state, term, log }: NodeView): boolean {
   const next = entryAt(log, before.commit + 1);
   return state === 'StateLeader' && next !== undefined && next.term < term;

@@ -1,23 +1,30 @@
-/** How soon a search finds what each broken rule breaks, from fresh seeds, and how small the hit becomes: a table that is made by measuring, and read again to go on. */
+/**
+ * Measures how soon the random search finds a violation for each broken rule, and how small the counterexample becomes. The result is a
+ * Markdown table, which can be parsed again so that single rows can be renewed.
+ */
 import { BREAKS, type BreakId } from '#raft';
 import { failureName, type SearchHit, search } from './search.ts';
 
 export interface RaceResult {
   readonly rule: BreakId;
-  /** Searches that hit, of so many. */
+  /** The number of searches that found a violation, out of `searches`. */
   readonly hits: number;
   readonly searches: number;
-  /** Events until the hit, the median of all searches; undefined: half of them or more found nothing. */
+  /** The median number of events until a violation, over all searches. It is undefined if half of them or more found nothing. */
   readonly events: number | undefined;
-  /** Where it showed, and what found it: each once, in the order of the searches. */
+  /** The violated properties. Like the successful `strategies`, each is listed once, in the order of the searches. */
   readonly broken: readonly string[];
   readonly strategies: readonly string[];
-  /** The first hit, made small: acts of its scenario, and characters of its link. Undefined: no hit. */
+  /** The number of commands in the first counterexample after minimization, or undefined if none was found. */
   readonly acts: number | undefined;
+  /** The length of that counterexample's link, in characters. */
   readonly link: number | undefined;
 }
 
-/** `events`: what each search may try. `first`: the first hit, made small; its link's length is for the caller to fill in. */
+/**
+ * Searches once from each seed, for at most `events` events. Returns the row without `link`, which the caller fills in, and the first hit,
+ * minimized.
+ */
 export function raceRule(
   rule: BreakId,
   seeds: readonly number[],
@@ -25,8 +32,8 @@ export function raceRule(
 ): { readonly raced: RaceResult; readonly first: SearchHit | undefined } {
   const searches = seeds.map((seed) => searchToEnd({ brokenRules: [rule], seed, events, small: false }));
   const hits = searches.filter((found) => found !== undefined);
-  const place = searches.findIndex((found) => found !== undefined);
-  const first = place < 0 ? undefined : searchToEnd({ brokenRules: [rule], seed: seeds[place] as number, events });
+  const firstIndex = searches.findIndex((found) => found !== undefined);
+  const first = firstIndex < 0 ? undefined : searchToEnd({ brokenRules: [rule], seed: seeds[firstIndex] as number, events });
   const middle = median(searches.map((found) => found?.events ?? Number.POSITIVE_INFINITY));
   const raced = {
     rule,
@@ -41,7 +48,6 @@ export function raceRule(
   return { raced, first };
 }
 
-/** A search to its end. */
 export function searchToEnd(options: Parameters<typeof search>[0]): SearchHit | undefined {
   const work = search(options);
   for (;;) {
@@ -54,12 +60,12 @@ export function hitName({ failure }: SearchHit): string {
   return failure === undefined ? 'reached' : failureName(failure);
 }
 
-/** Of an even number of values, the upper of the two in the middle. */
+/** Returns the median. Of an even number of values, it returns the higher of the two in the middle. */
 function median(values: readonly number[]): number | undefined {
   return [...values].sort((a, b) => a - b)[values.length >>> 1];
 }
 
-/** One line of the table. */
+/** Returns one row of the table. */
 export function rowOf({ rule, hits, searches, events, broken, strategies, acts, link }: RaceResult): string {
   const cells = [
     `${rule} ${BREAKS[rule].rule}`,
@@ -75,7 +81,7 @@ export function rowOf({ rule, hits, searches, events, broken, strategies, acts, 
 
 const HEAD = ['| rule | found | events | property | strategy | acts | link |', '| --- | --- | ---: | --- | --- | ---: | ---: |'];
 
-/** The whole table, in the order of the rules, and what it comes to. */
+/** Returns the whole document: the table in the order of the rules, and a summary. */
 export function raceText(rows: readonly RaceResult[], seed: number, events: number): string {
   const sorted = [...rows].sort((a, b) => (a.rule < b.rule ? -1 : 1));
   const medianOf = (of: (row: RaceResult) => number | undefined) => median(sorted.map(of).filter((value) => value !== undefined)) ?? '-';
@@ -99,7 +105,7 @@ export function raceText(rows: readonly RaceResult[], seed: number, events: numb
   ].join('\n');
 }
 
-/** The lines of such a table. Rules that are not there any more are left out. */
+/** Reads the rows of a table that `raceText` has written. It skips the rules that no longer exist. */
 export function parseRaceTable(text: string): readonly RaceResult[] {
   return text.split('\n').flatMap((line) => {
     const [, name = '', found = '', events = '', broken = '', strategies = '', acts = '', link = ''] = line

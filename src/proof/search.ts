@@ -1,8 +1,9 @@
 /**
- * Find a run that goes wrong: strategies take turns with fresh seeds until one of them hits, then the hit is made small. No strategy wins always: what
- * needs a leader as the victim is found by one, what needs few, well placed delays by another.
+ * The random search for a failing run. It tries chaos runs, called schedules, with successive seeds until one is a hit, and then minimizes
+ * that run. The strategies take turns, because none is always the best: some bugs need a fault at the leader, and others need a few
+ * well-placed delays.
  *
- * A generator that stops after every schedule, so that whoever runs it (a worker, a command) can tell how far it is, or give up.
+ * The search is a generator that yields after every schedule, so that its caller can report progress or give up.
  */
 import type { BreakId } from '#raft';
 import type { Scenario } from '#scenario';
@@ -14,28 +15,28 @@ import type { Strategy } from './swarm.ts';
 export interface SearchOptions {
   readonly brokenRules: readonly BreakId[];
   readonly seed: number;
-  /** Events to try in all, at most. */
+  /** The search gives up once its schedules have had this many events in total. */
   readonly events: number;
-  /** Looked for in place of a violation. What else goes wrong on the way is told, and the search goes on. */
+  /** A situation to search for in place of a violation. Any failures on the way are reported, and the search continues. */
   readonly goal?: SearchGoal;
-  /** False: the hit is given as it is. */
+  /** If false, the hit is not minimized. */
   readonly small?: boolean;
 }
 
-/** A situation that need not be wrong. */
+/** A situation to search for, which need not be a violation. */
 export interface SearchGoal {
   readonly holds: (frame: Frame) => boolean;
 }
 
-/** Tried so far. */
+/** The work that a search has done so far. */
 interface SearchTotals {
   readonly schedules: number;
   readonly events: number;
-  /** What went wrong in runs that had not reached the goal, each once. */
+  /** The distinct failures of the runs that did not reach the goal. */
   readonly aside: readonly OtherFailure[];
 }
 
-/** Searches have no liveness phase, so nothing is stuck in them. */
+/** The name of a failure. The search has no liveness phase, so its runs never count as stuck. */
 export type OtherFailure = PropertyName | 'not-linearizable';
 
 export type SearchProgress =
@@ -45,14 +46,15 @@ export type SearchProgress =
 export interface SearchHit extends SearchTotals {
   readonly failure: Failure | undefined;
   readonly strategy: Strategy;
-  /** Of the hit. */
+  /** The seed of the run that was the hit. */
   readonly seed: number;
-  /** As it was hit, and, if it could be made smaller, small: with the frame in which it goes wrong. */
+  /** The run as it was found. */
   readonly scenario: Scenario;
+  /** It is undefined if minimization was turned off, or could not reproduce the failure. */
   readonly minimised: Minimised | undefined;
 }
 
-/** Twelve turns. */
+/** The strategies that successive schedules use, in a cycle. */
 const TURNS: readonly Strategy[] = [
   'swarm',
   'moments',
@@ -68,30 +70,32 @@ const TURNS: readonly Strategy[] = [
   'delays',
 ];
 
-/** Runs that making it small may take. */
-const MINIMISING = 600;
+/** The maximum number of runs that minimization tries. */
+const MAX_MINIMISING_RUNS = 600;
 
-/** Events from one stop of the generator to the next, at most: what giving up may have to wait for. */
+/** The maximum number of events between two yields, which limits how long a caller must wait to give up. */
 export const MAX_EVENTS_PER_STEP = 2_000;
 
-/** What a schedule gave, without the run. */
+/** The result of a schedule, without its run. */
 export interface ScheduleOutcome {
   readonly events: number;
   readonly isHit: boolean;
-  /** What else went wrong in it. */
+  /** The schedule's failure, if it had one. */
   readonly wrong: OtherFailure | undefined;
 }
 
-/** How schedules are shared: this search makes every `of`-th, and finds in `known`, by their numbers, what others have made. */
+/**
+ * Divides the schedules among `of` workers. This search runs every `of`-th schedule, and finds the others' outcomes in `known`, by number.
+ */
 export interface SharedSchedules {
   readonly of: number;
   readonly known: Map<number, ScheduleOutcome>;
 }
 
-/** Schedules that a search may be ahead of its helpers; then it does their work too. */
+/** The number of its own schedules by which a search may be ahead of its helpers. Beyond that, it runs their schedules too. */
 const AHEAD = 40;
 
-/** The same hit with any number of helpers: schedules count in the order of their numbers. */
+/** Searches for a hit. Outcomes are counted in the order of the schedules, so the hit is the same with any number of helpers. */
 export function* search(
   options: SearchOptions,
   helped: SharedSchedules = { of: 1, known: new Map() },
@@ -116,7 +120,7 @@ export function* search(
     const tried: SearchTotals = { schedules, events, aside };
     if (outcome.isHit) {
       const run = runOf(options, schedules);
-      const minimised = options.small === false ? undefined : yield* makeSmall(run, goal, tried);
+      const minimised = options.small === false ? undefined : yield* minimiseHit(run, goal, tried);
       return { ...tried, failure: run.failure, strategy, seed: run.seed, scenario: run.scenario, minimised };
     }
     if (outcome.wrong !== undefined && !aside.includes(outcome.wrong)) aside.push(outcome.wrong);
@@ -125,7 +129,7 @@ export function* search(
   return undefined;
 }
 
-/** Every `of`-th schedule from the `index`-th on (from 1), up to its first hit: for a search that is helped. */
+/** Helps another worker's search by running every `of`-th schedule from number `index` on, until one is a hit. The numbers begin at 1. */
 export function* help(options: SearchOptions, index: number, of: number): Generator<ScheduleOutcome & { readonly number: number }, void> {
   for (let number = index; ; number += of) {
     const outcome = outcomeOf(runOf(options, number), options.goal);
@@ -144,18 +148,18 @@ function outcomeOf({ events, failure, reached }: ChaosRun, goal: SearchGoal | un
   return { events, isHit: goal === undefined ? failure !== undefined : reached, wrong: wrong === 'stuck' ? undefined : wrong };
 }
 
-/** The property that is broken, or what else is wrong. */
+/** Returns the violated property, or else the type of the failure. */
 export function failureName(failure: Failure): OtherFailure | 'stuck' {
   return failure.type === 'violation' ? failure.violation.property : failure.type;
 }
 
-function* makeSmall(run: ChaosRun, goal: SearchGoal | undefined, tried: SearchTotals): Generator<SearchProgress, Minimised | undefined> {
+function* minimiseHit(run: ChaosRun, goal: SearchGoal | undefined, tried: SearchTotals): Generator<SearchProgress, Minimised | undefined> {
   const { cluster, seed } = run.scenario;
   const work = minimise(
     { cluster, seed, timed: run.timed },
     sameFailure(run.failure, goal),
     Math.min(run.events + 200, MAX_EVENTS_PER_STEP),
-    MINIMISING,
+    MAX_MINIMISING_RUNS,
   );
   for (;;) {
     const { done, value } = work.next();
@@ -164,7 +168,9 @@ function* makeSmall(run: ChaosRun, goal: SearchGoal | undefined, tried: SearchTo
   }
 }
 
-/** The goal, or else the same property, whichever frame and whoever. */
+/**
+ * Returns a test for the goal, or else for a violation of the same property in any frame and at any node. No other failure is recognized.
+ */
 function sameFailure(failure: Failure | undefined, goal: SearchGoal | undefined): (frame: Frame) => boolean {
   if (goal !== undefined) return goal.holds;
   if (failure?.type === 'violation') {

@@ -1,14 +1,15 @@
 /**
- * What a run is like, drawn by random: its cluster and its troubles (swarm testing: in each run half of the kinds of trouble are left out, so that the
- * others come together). Every number is whole and comes from the seed.
+ * Draws the cluster and the kinds of faults for a chaos run. As in swarm testing, each run omits about half of the kinds, so that the
+ * others meet more often. Every number is an integer that is derived from the seed.
  */
 import type { BreakId, Random } from '#raft';
 import type { ClusterSetup } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
 
 /**
- * Whom troubles meet: anybody, mostly the leader, or whoever is on the slow side of links that change places (few, well placed delays). Or when: right
- * after something that matters (an election, a vote, a commit). Or replies come back long after they were sent, to whoever leads then.
+ * The ways to place faults. `swarm` spreads them over all nodes, and `leader` aims most of them at the leader. `delays` changes only the
+ * latency when it disturbs a link. `moments` strikes right after an event such as an election, a vote or a commit. `museum` holds copies of
+ * messages, and delivers them much later.
  */
 export const STRATEGIES = ['swarm', 'leader', 'delays', 'moments', 'museum'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
@@ -31,7 +32,8 @@ const FAULT_KINDS = [
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
 /**
- * Troubles that came later, each in every fourth run, from a stream of their own: a run without them is what it was before there were any.
+ * Further kinds of faults, each of which is enabled in one run in four. They have their own random stream, so a seed that enables none of
+ * them keeps the run that tests have pinned for it.
  */
 const EXTRA_FAULTS = ['clocks', 'filters'] as const;
 export type ExtraFault = (typeof EXTRA_FAULTS)[number];
@@ -39,34 +41,35 @@ export type ExtraFault = (typeof EXTRA_FAULTS)[number];
 export interface Swarm {
   readonly cluster: ClusterSetup;
   readonly strategy: Strategy;
-  /** Those that may happen in this run. */
+  /** The kinds of faults that may occur in this run. */
   readonly faultKinds: readonly FaultKind[];
   readonly extraFaults: readonly ExtraFault[];
-  /** Events between two troubles, and between two requests, on average. */
+  /** The average number of events from one fault or recovery to the next. */
   readonly eventsPerFault: number;
+  /** The average number of events between two client requests. */
   readonly eventsPerRequest: number;
-  /** Machines whose disks may be damaged or lost in all: fewer than a quorum, so that recovery stays possible. */
+  /** The number of nodes whose disks may be damaged or lost. It is a minority, so that the cluster can still recover. */
   readonly disks: number;
 }
 
-export function drawSwarm(random: Random, odd: Random, strategy: Strategy, brokenRules: readonly BreakId[]): Swarm {
+export function drawSwarm(random: Random, extraRandom: Random, strategy: Strategy, brokenRules: readonly BreakId[]): Swarm {
   const drawn = drawCluster(random, brokenRules);
   const some = FAULT_KINDS.filter(() => random.below(2) === 0);
   const isTimed = strategy === 'moments' || strategy === 'museum';
-  const cluster = isTimed && random.below(4) > 0 ? quiet(drawn) : drawn;
+  const cluster = isTimed && random.below(4) > 0 ? withReliableNetwork(drawn) : drawn;
   return {
     cluster,
     strategy,
     faultKinds: some.length > 0 ? some : ['crash'],
-    extraFaults: EXTRA_FAULTS.filter(() => odd.below(4) === 0),
+    extraFaults: EXTRA_FAULTS.filter(() => extraRandom.below(4) === 0),
     eventsPerFault: pick(random, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
     eventsPerRequest: pick(random, [6, 15, 40]),
     disks: (cluster.voters - 1) >>> 1,
   };
 }
 
-/** Three machines or five on a plain network: what happens is then the doing of who chose the moment. */
-function quiet(cluster: ClusterSetup): ClusterSetup {
+/** Returns a cluster of three or five voters on a reliable network, so that the strategy's timed faults decide what happens. */
+function withReliableNetwork(cluster: ClusterSetup): ClusterSetup {
   const voters = cluster.voters < 4 ? 3 : 5;
   return { ...cluster, voters, latency: Math.min(cluster.latency, 8_000), jitter: Math.min(cluster.jitter, 6_000), loss: 0, duplicate: 0 };
 }
@@ -75,7 +78,7 @@ function drawCluster(random: Random, brokenRules: readonly BreakId[]): ClusterSe
   const flag = () => random.below(2) === 0;
   const seldom = (value: number) => (random.below(3) === 0 ? value : 0);
   const checkQuorum = flag();
-  // A lease without the quorum check is refused by a sound core; where that rule is broken, it is what there is to see.
+  // The core rejects lease-based reads without CheckQuorum. M23 breaks that rule, so its runs need exactly this combination.
   const mayLease = checkQuorum || brokenRules.includes('M23');
   return {
     ...DEFAULT_SETUP,

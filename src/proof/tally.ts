@@ -1,12 +1,12 @@
 /**
- * How often each rule decided in a run, when it last said no, and where its broken form decided otherwise: the run is made again, on machines
- * whose rules count. Counting changes nothing: the frames are the same, hash by hash (a test).
+ * Counts how often each rule was consulted in a run, when it refused something, and when its broken variant decided differently. The run is
+ * repeated on nodes whose rules count their calls. Counting does not change the frames, which a test checks by their hashes.
  */
 import { ALL_RULES, type AllRules, type RuleName, type Rules } from '#raft';
 import type { Scenario } from '#scenario';
 import { type FrameNumber, LocalRun, type RunOptions } from '#sim';
 
-/** Ascending; `totals[i]`: how often it has happened up to frame `frames[i]`, that one included. */
+/** A running count. `frames` is ascending, and `totals[i]` is the count up to and including frame `frames[i]`. */
 interface Times {
   readonly frames: readonly FrameNumber[];
   readonly totals: readonly number[];
@@ -15,7 +15,7 @@ interface Times {
 interface RuleTally {
   readonly asked: Times;
   readonly refused: Times;
-  /** The answer was not that of the sound rule. */
+  /** The calls in which the broken rule's result differed from that of the correct rule. */
   readonly differed: Times;
 }
 
@@ -23,7 +23,7 @@ export type Tally = Readonly<Record<RuleName, RuleTally>>;
 
 const RULE_NAMES = Object.keys(ALL_RULES) as readonly RuleName[];
 
-/** True where the answer held something back. A rule that only says how much, and holds nothing back, has none. */
+/** For each rule, a test of whether its result has prevented or limited something. A rule that only computes an amount has none. */
 const REFUSES: { readonly [R in RuleName]?: (answer: ReturnType<AllRules[R]>, ...asked: Parameters<AllRules[R]>) => boolean } = {
   needsOutgoing: (needed) => needed,
   deciders: (_deciders, _voters, learners) => learners.length > 0,
@@ -67,7 +67,7 @@ const REFUSES: { readonly [R in RuleName]?: (answer: ReturnType<AllRules[R]>, ..
   isRemoved: (removed) => removed,
 };
 
-/** Rules that can hold something back. */
+/** The rules that can prevent or limit something. */
 export const REFUSING: ReadonlySet<RuleName> = new Set(Object.keys(REFUSES) as RuleName[]);
 
 class Series implements Times {
@@ -87,12 +87,12 @@ class Series implements Times {
 
 type Counts = Record<RuleName, { readonly asked: Series; readonly refused: Series; readonly differed: Series }>;
 
-/** A run of a scenario whose rules count; it can be taken further while the scenario only grows at its end. */
+/** A run of a scenario whose rules count their calls. It can be continued as long as the scenario only grows at its end. */
 export class CountedRun {
   readonly #run: LocalRun;
   readonly #counts: Counts;
   #scenario: Scenario;
-  /** Acts done. */
+  /** The number of the scenario's commands that have been given. */
   #done = 0;
 
   constructor(scenario: Scenario, { program }: RunOptions = {}) {
@@ -100,7 +100,7 @@ export class CountedRun {
     this.#counts = Object.fromEntries(
       RULE_NAMES.map((name) => [name, { asked: new Series(), refused: new Series(), differed: new Series() }]),
     ) as Counts;
-    // What a machine decides belongs to the frame that is being made.
+    // A node's decision belongs to the frame that is being computed.
     const watch = <R extends Rules>(rules: R) => counting(rules, this.#counts, () => this.#run.head.number + 1);
     this.#run = new LocalRun(scenario.cluster, scenario.seed, { program }, watch);
   }
@@ -117,7 +117,7 @@ export class CountedRun {
     return this.#run.head.number;
   }
 
-  /** False when `scenario` is another run than this one as far as it has come. */
+  /** Returns true if `scenario` gives the same frames as this run has computed so far. */
   continues(scenario: Scenario): boolean {
     const { seed, cluster, acts } = this.#scenario;
     if (scenario.seed !== seed || JSON.stringify(scenario.cluster) !== JSON.stringify(cluster)) return false;
@@ -126,7 +126,7 @@ export class CountedRun {
     return next === undefined || next.after >= this.head;
   }
 
-  /** Makes frames up to `head`, at most `most` of them; false when there is more to make. */
+  /** Computes the frames up to `head`, but at most `most` of them. Returns false if some are left. */
   runTo(scenario: Scenario, head: FrameNumber, most: number): boolean {
     this.#scenario = scenario;
     const run = this.#run;
@@ -142,7 +142,7 @@ export class CountedRun {
   }
 }
 
-/** Rules that answer as `rules` do and count what they are asked. */
+/** Returns rules that give the same results as `rules`, and count their calls. */
 function counting<R extends Rules>(rules: R, counts: Counts, frame: () => FrameNumber): R {
   const entries = Object.entries(rules) as [RuleName, AnyRule][];
   return Object.fromEntries(entries.map(([name, rule]) => [name, countingRule(name, rule, counts[name], frame)])) as unknown as R;
@@ -163,7 +163,7 @@ function countingRule(name: RuleName, rule: AnyRule, counts: Counts[RuleName], f
   };
 }
 
-/** Numbers, flags, or small plain data. */
+/** Compares two results of a rule, which are numbers, booleans or small plain objects. */
 function isSame(a: unknown, b: unknown): boolean {
   return a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
 }

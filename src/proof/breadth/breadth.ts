@@ -1,25 +1,28 @@
 /**
- * Every behaviour of a small cluster up to a bound, breadth first: in each state every message on its way may arrive next, or somebody asks for votes, a leader gets
- * a request, a machine loses its process and starts again. The machines are the real ones, each remembered by what it was asked (machines.ts).
+ * The options and results of the breadth-first search, which explores every behaviour of a small cluster up to given bounds. In each state
+ * it tries every choice: a message in flight arrives, a node campaigns, a leader gets a request, or a node crashes and restarts. The nodes
+ * run the real code, and their transitions are cached (machines.ts).
  *
- * Time stands still: messages arrive when they are chosen, disks are done at once, no clock ticks, so there are no heartbeats. Two states are the same if all is the same that their
- * machines hold, what is on its way, what may still be chosen, and what has to be remembered to judge them (ledger.ts); if it is `symmetric`, however the members are numbered.
- * A state is known by a fingerprint of 64 bits. What is found at a depth is found by no smaller number of choices; and it is found only if it goes wrong in a run of the
- * whole cluster too, watched by all monitors.
+ * No time passes: a message arrives only when it is chosen, an fsync finishes at once, and no clock ticks, so there are no heartbeats. Two
+ * states are equal if they agree in the nodes' contents, the messages in flight, the remaining budget, and the history that the safety
+ * properties need (ledger.ts). A state is identified by a 64-bit fingerprint.
+ *
+ * A violation is reached by the fewest possible choices. It is reported only after a run of the whole cluster, with all monitors, has
+ * reproduced it.
  */
 import type { BreakId } from '#raft';
 import type { BreadthFound } from './replay.ts';
 import type { BreadthState } from './state.ts';
 
-/** How often each may be chosen in one behaviour. Every other choice is the arrival of a message. */
+/** The limits on one behaviour. The arrivals of messages are limited only by `depth`. */
 export interface Bounds {
-  /** Choices in all; absent: until nothing is left to choose. */
+  /** The maximum number of choices. If it is absent, the search continues until nothing is left to choose. */
   readonly depth?: number;
   readonly campaigns: number;
   readonly requests: number;
-  /** A machine loses what is not on its disk, and starts again at once. */
+  /** The maximum number of crashes. A crashed node loses whatever is not on its disk, and restarts at once. */
   readonly crashes: number;
-  /** Messages on their way at the same time, of those that will arrive: whatever is sent beyond is lost, in every way in which that many stay. Absent: without limit. */
+  /** The maximum number of messages in flight, if there is one. When more are sent, the search tries every way to lose the excess. */
   readonly flights?: number;
 }
 
@@ -27,24 +30,25 @@ export interface Breadth {
   readonly voters: number;
   readonly brokenRules: readonly BreakId[];
   readonly bounds: Bounds;
-  /** States to look at, at most: some 40 bytes each, and for those of one depth as much again. */
+  /** The maximum number of states to explore. Each takes about 40 bytes, and those of the current depth take as much again. */
   readonly states: number;
-  /** False: states that differ in the members' numbers alone are told apart. */
+  /** If true, which is the default, states that differ only in the numbering of the nodes count as one. */
   readonly symmetric?: boolean;
-  /** Is told each new state. */
+  /** Is called with each new state. */
   readonly watch?: (state: BreadthState) => void;
 }
 
 export interface BreadthProgress {
-  /** States that differ, and choices tried in them. */
+  /** The number of distinct states found. */
   readonly states: number;
+  /** The number of choices tried, in all states together. */
   readonly choices: number;
-  /** Choices of the longest behaviour looked at. */
+  /** The number of choices in the longest behaviour explored. */
   readonly depth: number;
 }
 
 export interface BreadthReport extends BreadthProgress {
-  /** Every behaviour within the bounds was looked at. */
+  /** True if every behaviour within the bounds was explored. */
   readonly exhausted: boolean;
   readonly found: BreadthFound | undefined;
 }

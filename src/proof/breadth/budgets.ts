@@ -1,21 +1,26 @@
-/** What has been chosen so far in a behaviour, as far as it limits what may still be chosen. Equal budgets are one object. */
+/**
+ * A budget counts the campaigns, crashes and requests that a behaviour has used, so that the search can enforce its bounds. Equal budgets
+ * are the same object.
+ */
 import type { NodeId } from '#raft';
 import { type Fingerprints, fingerprintsOf, type Renaming } from './fingerprints.ts';
 import type { Choice } from './machines.ts';
 
 export interface Budget {
+  /** The budget's index in `Budgets.all`. */
   readonly number: number;
   readonly campaigns: number;
   readonly crashes: number;
-  /** Requests that each member has got; member i's at place i. */
+  /** The number of requests that each node has received, indexed by node ID. */
   readonly requests: readonly number[];
   readonly totalRequests: number;
   readonly fingerprints: Fingerprints;
+  /** A cache of the budgets that follow this one, by the type and the node of the choice. */
   readonly after: Map<string, Budget>;
 }
 
 export class Budgets {
-  /** By number. */
+  /** Every budget that has occurred, indexed by its number. */
   readonly all: Budget[] = [];
   readonly initial: Budget;
   readonly #renamings: readonly Renaming[];
@@ -26,6 +31,7 @@ export class Budgets {
     this.initial = this.#budgetOf(0, 0, new Array<number>(members + 1).fill(0));
   }
 
+  /** Returns the budget after a choice. The arrival of a message costs nothing. */
   after(budget: Budget, { type, node }: Choice): Budget {
     if (type === 'arrive') return budget;
     const key = `${type} ${node}`;
@@ -45,8 +51,8 @@ export class Budgets {
 
   #budgetOf(campaigns: number, crashes: number, requests: readonly number[]): Budget {
     const textOf = (renaming: Renaming) => {
-      const asked = requests.flatMap((count, id) => (count > 0 ? [`${renaming[id]} ${count}`] : []));
-      return `spent ${campaigns} ${crashes} ${asked.sort()}`;
+      const counts = requests.flatMap((count, id) => (count > 0 ? [`${renaming[id]} ${count}`] : []));
+      return `spent ${campaigns} ${crashes} ${counts.sort()}`;
     };
     const text = textOf(this.#renamings[0] as Renaming);
     const known = this.#byText.get(text);

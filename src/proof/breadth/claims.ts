@@ -1,22 +1,22 @@
 /**
- * What one event of a machine claims beyond itself: what the monitors of `sim` would compare with what other machines say, or have said. Each claim is judged by a ledger
- * (ledger.ts), or by what the others hold at the moment.
+ * The breadth-first search runs each node on its own, so its monitors cannot compare nodes. Instead, each event of a node yields claims and
+ * beliefs, which the search checks against the history (ledger.ts) or against the current state of the other nodes.
  */
 import type { NodeOutput } from '#node';
 import type { Entry, Index, NodeId, Term } from '#raft';
 import { entriesOf, entryAt, lastIndexOf, type NodeView } from '#sim';
 
-/** Logs are whole: the entry of index i stands at place i - 1. */
+/** A complete log, with the entry of index i at position i - 1. The search never compacts a log. */
 type Log = readonly Entry[];
 
 export type Claim =
   | { readonly type: 'leads'; readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[]; readonly log: Log }
   | { readonly type: 'votes'; readonly node: NodeId; readonly term: Term; readonly candidate: NodeId }
-  /** Its log has something new from `from` on. */
+  /** The node's log has new entries from index `from` on. */
   | { readonly type: 'has'; readonly from: Index; readonly log: Log }
-  /** In place of an entry of that term; `in`: its own. */
+  /** The node, which is in term `in`, has overwritten the entry with this index and term. */
   | { readonly type: 'replaces'; readonly index: Index; readonly term: Term; readonly in: Term }
-  /** New up to `to`. `durable`: its own disk has that entry. */
+  /** The node, which is in term `in`, has raised its commit index to `to`. `durable` is true if that entry is on its own disk. */
   | {
       readonly type: 'commits';
       readonly to: Index;
@@ -27,9 +27,10 @@ export type Claim =
       readonly node: NodeId;
     }
   | { readonly type: 'applies'; readonly from: Index; readonly to: Index; readonly log: Log }
+  /** The node's state machine contains `pairs` after it has applied the entries up to `applied`. */
   | { readonly type: 'holds'; readonly applied: Index; readonly pairs: string };
 
-/** A leader takes that entry for durable at a follower; `in`: its own term. */
+/** The belief of the leader of term `in` that the entry with index `match` and term `term` is on the disk of `peer`. */
 export interface Belief {
   readonly peer: NodeId;
   readonly match: Index;
@@ -47,8 +48,8 @@ export function claimsOf(before: NodeView, after: NodeView, { messages, node }: 
   const log = entriesOf(after.log);
   const from = node.log?.from ?? 0;
   if (from > 0) claims.push({ type: 'has', from, log });
-  const lives = before.health === 'up' && after.health === 'up' && before.incarnation === after.incarnation;
-  const replaced = lives && from > 0 ? entryAt(before.log, from) : undefined;
+  const isSameProcess = before.health === 'up' && after.health === 'up' && before.incarnation === after.incarnation;
+  const replaced = isSameProcess && from > 0 ? entryAt(before.log, from) : undefined;
   if (replaced !== undefined && replaced !== log[from - 1]) claims.push({ type: 'replaces', index: from, term: replaced.term, in: term });
   if (state === 'StateLeader' && (before.state !== 'StateLeader' || before.term !== term)) {
     claims.push({ type: 'leads', node: id, term, voters, log });
@@ -78,6 +79,7 @@ export function claimsOf(before: NodeView, after: NodeView, { messages, node }: 
   return claims;
 }
 
+/** Returns a belief for each follower whose match index the leader has changed in this event. */
 export function beliefsOf(before: NodeView, after: NodeView): readonly Belief[] {
   if (after.state !== 'StateLeader' || after.progress === before.progress) return [];
   const beliefs: Belief[] = [];
@@ -85,27 +87,26 @@ export function beliefsOf(before: NodeView, after: NodeView): readonly Belief[] 
     const known =
       before.state === 'StateLeader' &&
       before.term === after.term &&
-      before.progress.some((then) => then.id === id && then.match === match);
+      before.progress.some((earlier) => earlier.id === id && earlier.match === match);
     if (id === after.id || match === 0 || known) continue;
     beliefs.push({ peer: id, match, term: entryAt(after.log, match)?.term ?? 0, in: after.term });
   }
   return beliefs;
 }
 
-/** A follower that has gone on to a newer term may since have lost what it had acknowledged in this one. */
-export function isBeliefTrue(peer: NodeView, { match, term, in: led }: Belief): boolean {
-  if (peer.term > led) return true;
+/** Checks a belief against the follower. One that has moved to a later term passes, because it may since have replaced the entry. */
+export function isBeliefTrue(peer: NodeView, { match, term, in: leaderTerm }: Belief): boolean {
+  if (peer.term > leaderTerm) return true;
   return peer.durable.last.index >= match && (lastIndexOf(peer.log) < match || entryAt(peer.log, match)?.term === term);
 }
 
-/** Whether a majority has on disk what is committed, one of them the machine that claims it, as it was at that moment. */
+/** Returns true if a majority has the committed entry on disk. The claiming node counts as it was when it made the claim. */
 export function isDurable({ to, log, durable, voters, node }: Claim & { type: 'commits' }, viewOf: (id: NodeId) => NodeView): boolean {
   const term = log[to - 1]?.term ?? 0;
   const holders = voters.filter((id) => (id === node ? durable : hasOnDisk(viewOf(id), to, term)));
   return 2 * holders.length > voters.length;
 }
 
-/** Durably. */
 function hasOnDisk(view: NodeView, index: Index, term: Term): boolean {
   return view.durable.last.index >= index && entryAt(view.log, index)?.term === term;
 }

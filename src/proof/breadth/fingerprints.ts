@@ -1,17 +1,19 @@
 /**
- * Fingerprints that do not care how members are numbered: of each part of a state one for every renaming of the members, 64 bits each, so that those of a whole state
- * are sums, and the least of them is the same for all states that differ in nothing but the members' numbers.
+ * Fingerprints of states that do not depend on how the nodes are numbered.
+ *
+ * Each part of a state has a 64-bit hash for every permutation of the node IDs, and the hashes of a whole state are the sums over its
+ * parts. The smallest of those sums is the same for all states that differ only in the numbering of their nodes.
  */
 import type { NodeId } from '#raft';
 import { finish, mixText } from '#sim';
 
-/** The new id of member i stands at place i; place 0 (nobody) stays. */
+/** A permutation of the node IDs, with the new ID of node i at index i. Index 0, which means no node, always holds 0. */
 export type Renaming = readonly NodeId[];
 
-/** Two halves of 32 bits for each renaming, in their order. */
+/** One 64-bit hash for each renaming, stored as its low half followed by its high half. */
 export type Fingerprints = Int32Array;
 
-/** The first one changes nothing; without `symmetric` it is the only one. */
+/** Returns all permutations of the node IDs, beginning with the identity. Unless `symmetric` is set, it returns only the identity. */
 export function renamingsOf(members: number, symmetric: boolean): readonly Renaming[] {
   const ids = Array.from({ length: members }, (_, i) => i + 1);
   return (symmetric ? permutationsOf(ids) : [ids]).map((order) => [0, ...order]);
@@ -22,17 +24,18 @@ function permutationsOf(ids: readonly NodeId[]): readonly (readonly NodeId[])[] 
   return ids.flatMap((first) => permutationsOf(ids.filter((id) => id !== first)).map((rest) => [first, ...rest]));
 }
 
-/** `text`: all that is to be told apart, as it reads after the renaming. */
+/** Hashes a part of a state. `text` returns the part's complete description under a renaming. */
 export function fingerprintsOf(renamings: readonly Renaming[], text: (renaming: Renaming) => string): Fingerprints {
   const fingerprints = new Int32Array(2 * renamings.length);
   for (const [i, renaming] of renamings.entries()) {
-    const read = text(renaming);
-    fingerprints[2 * i] = finish(mixText(LOW, read));
-    fingerprints[2 * i + 1] = finish(mixText(HIGH, read));
+    const description = text(renaming);
+    fingerprints[2 * i] = finish(mixText(LOW, description));
+    fingerprints[2 * i + 1] = finish(mixText(HIGH, description));
   }
   return fingerprints;
 }
 
+/** The seeds of the two halves of a hash. */
 const LOW = 0x811c_9dc5;
 const HIGH = 0x5bd1_e995;
 
@@ -44,16 +47,16 @@ export function subtractFrom(sum: Fingerprints, fingerprints: Fingerprints): voi
   for (let i = 0; i < sum.length; i++) sum[i] = ((sum[i] as number) - (fingerprints[i] as number)) | 0;
 }
 
-/** Fingerprints of 64 bits, each once: 12 to 24 bytes for each of them. */
+/** A hash set of 64-bit fingerprints, with open addressing. It takes 12 to 24 bytes for each fingerprint. */
 export class FingerprintSet {
   size = 0;
-  /** Pairs of halves; two zeros: an empty place. */
+  /** Each slot holds the two halves of a fingerprint. Two zeros mark an empty slot. */
   private slots = new Int32Array(2 * 4_096);
 
-  /** The two halves that were added last, or were there. */
+  /** The halves of the fingerprint that was last passed to `addHalves`, whether or not it was new. */
   low = 0;
   high = 0;
-  /** The least of the fingerprints. False: it was there. */
+  /** Adds the smallest of a state's fingerprints. Returns false if the set already had it. */
   add(fingerprints: Fingerprints): boolean {
     let [low, high] = [fingerprints[0] as number, fingerprints[1] as number];
     for (let i = 2; i < fingerprints.length; i += 2) {
@@ -65,7 +68,7 @@ export class FingerprintSet {
     return this.addHalves(low, high);
   }
 
-  /** False: it was there. */
+  /** Adds one fingerprint. Returns false if the set already had it. */
   addHalves(low: number, high: number): boolean {
     this.low = low === 0 && high === 0 ? 1 : low;
     this.high = high;
@@ -83,14 +86,14 @@ export class FingerprintSet {
   }
 
   private put(low: number, high: number): boolean {
-    const { slots: places } = this;
-    const mask = places.length - 1;
+    const { slots } = this;
+    const mask = slots.length - 1;
     for (let at = (2 * low) & mask; ; at = (at + 2) & mask) {
-      const [there, above] = [places[at] as number, places[at + 1] as number];
-      if (there === low && above === high) return false;
-      if (there !== 0 || above !== 0) continue;
-      places[at] = low;
-      places[at + 1] = high;
+      const [slotLow, slotHigh] = [slots[at] as number, slots[at + 1] as number];
+      if (slotLow === low && slotHigh === high) return false;
+      if (slotLow !== 0 || slotHigh !== 0) continue;
+      slots[at] = low;
+      slots[at + 1] = high;
       return true;
     }
   }

@@ -1,42 +1,44 @@
 /**
- * What has to be remembered of a behaviour to judge it, beside the state that it has led to: who led in a term and who voted for whom, what stood, was committed and was applied
- * where. A ledger is a value: what a machine claims makes the next one of it, or breaks a property. Equal ledgers are one object.
+ * A ledger is the part of a behaviour's history that the safety properties need: the leader and the votes of each term, and the log
+ * prefixes that have been stored, committed and applied. A ledger is immutable. A node's claims either lead to the next ledger, or violate
+ * a property. Equal ledgers are the same object.
  */
 import type { Index, NodeId, Term } from '#raft';
 import type { Claim } from './claims.ts';
 import { addTo, type Fingerprints, fingerprintsOf, type Renaming } from './fingerprints.ts';
 import { entriesText } from './text.ts';
 
-/** What was said of a subject. */
+/** One recorded fact. For example, the subject `leader 2` has that leader's ID as its value. */
 interface LedgerLine {
   readonly subject: string;
   readonly value: string;
-  /** Of who led and who voted: that term, while machines may still lead in it. */
+  /** The term, if the line records a leader or a vote. The line is dropped once every node has left that term. */
   readonly election: Term | undefined;
-  /** Of what is committed: the entry's term, and the term of the member that knew it first. */
+  /** The term of the entry, if the line records a commit, and otherwise 0. */
   readonly entryTerm: Term;
+  /** The term of the node that first knew of the commit, or 0 for any other line. */
   readonly knownIn: Term;
   readonly fingerprints: Fingerprints;
 }
 
 type Lines = ReadonlyMap<string, LedgerLine>;
 
-/** Made by `Ledgers` alone. */
+/** Only `Ledgers` creates a ledger. */
 export interface Ledger {
   readonly number: number;
   readonly lines: Lines;
   readonly fingerprints: Fingerprints;
-  /** The highest index that anybody has known to be committed. */
+  /** The highest index that any node has known to be committed. */
   readonly committed: Index;
-  /** The oldest term about whose election something stands here. */
+  /** The oldest term whose leader or votes are recorded. */
   readonly oldestElection: Term;
-  /** What came of claims, by their number; undefined: a property is broken. */
+  /** A cache of the ledger that follows each numbered set of claims. It holds undefined if the claims violate a property. */
   readonly after: Map<number, Ledger | undefined>;
-  /** Without what no longer matters once all are in that term. */
+  /** A cache of the results of `prune`, by term. */
   readonly pruned: Map<Term, Ledger>;
 }
 
-/** A line before its fingerprints are known. */
+/** A line as a function of the renaming, from which its fingerprints are computed. */
 interface LineDraft {
   readonly subject: (renaming: Renaming) => string;
   readonly value: (renaming: Renaming) => string;
@@ -47,7 +49,7 @@ interface LineDraft {
 
 export class Ledgers {
   readonly empty: Ledger;
-  /** By number. */
+  /** Every ledger that has occurred, indexed by its number. */
   readonly all: Ledger[] = [];
   private readonly renamings: readonly Renaming[];
   private readonly identity: Renaming;
@@ -60,17 +62,17 @@ export class Ledgers {
     this.empty = this.ledgerOf(new Map());
   }
 
-  /** `number`: of the claims, so that they are judged once. Undefined: a property is broken. */
+  /** Returns the ledger after the claims, or undefined if they violate a property. `number` identifies the claims in the cache. */
   after(ledger: Ledger, number: number, claims: readonly Claim[]): Ledger | undefined {
     if (ledger.after.has(number)) return ledger.after.get(number);
     const lines = new Map(ledger.lines);
-    const isKept = claims.every((claim) => this.enter(lines, claim));
-    const next = isKept ? this.ledgerOf(lines) : undefined;
+    const isSafe = claims.every((claim) => this.enter(lines, claim));
+    const next = isSafe ? this.ledgerOf(lines) : undefined;
     ledger.after.set(number, next);
     return next;
   }
 
-  /** Nobody leads in a term any more once all machines are in newer ones. */
+  /** Drops the elections before `term`, which is the lowest term of any node. No node can become the leader of such a term any more. */
   prune(ledger: Ledger, term: Term): Ledger {
     if (ledger.oldestElection >= term) return ledger;
     const known = ledger.pruned.get(term);
@@ -100,7 +102,7 @@ export class Ledgers {
     return ledger;
   }
 
-  /** False: the claim breaks a property. */
+  /** Records a claim in `lines`. Returns false if it violates a property. */
   private enter(lines: Map<string, LedgerLine>, claim: Claim): boolean {
     switch (claim.type) {
       case 'votes':
@@ -129,7 +131,7 @@ export class Ledgers {
     }
   }
 
-  /** One in a term; a quorum has voted for it; and its log has all that was committed in older terms. */
+  /** Checks that a new leader is the only one in its term, has a majority's votes, and has the entries committed in earlier terms. */
   private enterLeader(lines: Map<string, LedgerLine>, { node, term, voters, log }: Claim & { type: 'leads' }): boolean {
     const votes = voters.filter((voter) => voter === node || lines.get(`vote ${term} ${voter}`)?.value === `${node}`);
     const isElected = voters.includes(node) && 2 * votes.length > voters.length;
@@ -138,17 +140,18 @@ export class Ledgers {
       !this.recordOrCompare(lines, { subject: () => `leader ${term}`, value: (renaming) => `${renaming[node]}`, election: term })
     )
       return false;
-    let height: LedgerLine | undefined;
+    let lastCommit: LedgerLine | undefined;
     let index = 0;
     for (let i = 1; ; i++) {
       const line = lines.get(`committed ${i}`);
       if (line === undefined) break;
-      if (line.knownIn >= term || line.knownIn < (height?.knownIn ?? 0)) continue;
-      [height, index] = [line, i];
+      if (line.knownIn >= term || line.knownIn < (lastCommit?.knownIn ?? 0)) continue;
+      [lastCommit, index] = [line, i];
     }
-    return height === undefined || height.value === entriesText(log.slice(0, index), this.identity);
+    return lastCommit === undefined || lastCommit.value === entriesText(log.slice(0, index), this.identity);
   }
 
+  /** Records the line if its subject is new. Returns false if the subject already has another value. */
   private recordOrCompare(lines: Map<string, LedgerLine>, draft: LineDraft): boolean {
     const known = lines.get(draft.subject(this.identity));
     if (known === undefined) this.put(lines, draft);
@@ -172,7 +175,7 @@ function vote(term: Term, node: NodeId, candidate: NodeId): LineDraft {
   return { subject: (renaming) => `vote ${term} ${renaming[node]}`, value: (renaming) => `${renaming[candidate]}`, election: term };
 }
 
-/** That the log up to there is so. */
+/** Returns a line whose value is the log up to `index`. */
 function prefix(subject: string, log: Extract<Claim, { type: 'has' }>['log'], index: Index): LineDraft {
   return { subject: () => `${subject} ${index}`, value: (renaming) => entriesText(log.slice(0, index), renaming) };
 }

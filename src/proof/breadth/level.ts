@@ -1,4 +1,7 @@
-/** The states of one depth, in the order found, packed: they are most of what a search holds. */
+/**
+ * A queue of the states of one depth, in the order of their discovery. They take most of the search's memory, so they are packed as
+ * integers.
+ */
 import type { Budget } from './budgets.ts';
 import type { Ledger } from './ledger.ts';
 import type { MachineState } from './machines.ts';
@@ -7,7 +10,7 @@ import type { Steps } from './steps.ts';
 import { IntList } from './trail.ts';
 
 export class Level {
-  /** States put there, and those taken again. */
+  /** The number of states that have been put into the queue, including the `taken` ones that have left it. */
   size = 0;
   taken = 0;
   readonly #numbers = new IntList();
@@ -29,7 +32,7 @@ export class Level {
     this.size += 1;
   }
 
-  /** The next one; there must be one. */
+  /** Removes and returns the next state. The queue must not be empty. */
   take(): BreadthState {
     const { budgets, ledgers, machines, first } = this.#steps;
     const numbers = this.#numbers;
@@ -37,12 +40,12 @@ export class Level {
     const number = numbers.at(at++);
     const budget = budgets.all[numbers.at(at++)] as Budget;
     const ledger = ledgers.all[numbers.at(at++)] as Ledger;
-    const held: MachineState[] = [];
-    while (held.length < first.machines.length) held.push(machines.states[numbers.at(at++)] as MachineState);
+    const nodeStates: MachineState[] = [];
+    while (nodeStates.length < first.machines.length) nodeStates.push(machines.states[numbers.at(at++)] as MachineState);
     const flights: number[] = [];
     for (let left = numbers.at(at++); left > 0; left--) flights.push(numbers.at(at++));
     this.#at = at;
     this.taken += 1;
-    return { number, machines: held, flights, budget, ledger };
+    return { number, machines: nodeStates, flights, budget, ledger };
   }
 }

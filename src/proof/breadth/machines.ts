@@ -1,9 +1,11 @@
 /**
- * The machines of a breadth-first search, each remembered by what it was asked: real machines, run again from their first start when one of them is asked something that it was not asked
- * before in that state. What then comes of it is kept, so each state of one machine answers each choice once, in however many states of the cluster it occurs.
+ * The states of single nodes in a breadth-first search, and the transitions between them. A state remembers the choices that led to it. To
+ * try a new choice, a real node is started and those choices are replayed. The result is cached, so each pair of a node's state and a
+ * choice is computed once, however many states of the cluster contain it.
  *
- * The monitors of `sim` watch each machine by itself. What they say of one machine needs, in a behaviour in which nothing is broken yet, no more than its state before and after: a term
- * is only bound, and a vote only said, once it is on the disk. What is between machines is handed on as claims.
+ * The monitors of `sim` check each node on its own. Until something is violated, they need only the node's state before and after an event,
+ * because a node relies on a term, or sends a vote, only once that is on its disk. The properties that involve several nodes are passed on
+ * as claims.
  */
 import type { NodeInput } from '#node';
 import type { Message, NodeId } from '#raft';
@@ -13,46 +15,46 @@ import { addTo, type Fingerprints, fingerprintsOf, type Renaming, subtractFrom }
 import { CRASH, ReplayedNode, START } from './replayed-node.ts';
 import { machineText, messageText } from './text.ts';
 
-/** Something that may be chosen, for one machine; a message's arrival among them. Equal questions are one object. */
+/** One thing that the search can make happen at a node, such as the arrival of a message. Equal choices are the same object. */
 export interface Choice {
   readonly number: number;
   readonly node: NodeId;
   readonly type: 'arrive' | 'campaign' | 'request' | 'crash';
   readonly inputs: readonly NodeInput[];
-  /** Of the message that arrives; of other choices none: zeros. */
+  /** The fingerprints of the arriving message. They are all zero for any other type of choice. */
   readonly fingerprints: Fingerprints;
 }
 
-/** One machine in one state. */
+/** One state of one node. */
 export interface MachineState {
   readonly number: number;
   readonly view: NodeView;
   readonly fingerprints: Fingerprints;
-  /** How it came to be so: undefined = it has only started. */
+  /** The state and the choice that first led here. It is undefined for a node that has only started. */
   readonly cause: { readonly before: MachineState; readonly choice: Choice } | undefined;
-  /** By the choice's number. */
+  /** The transitions computed so far, by the number of the choice. */
   readonly transitions: Map<number, NodeTransition>;
 }
 
-/** What comes of a choice, once the disk has done what it was given. */
+/** The result of a choice, after the node's disk has finished all its work. */
 export interface NodeTransition {
   readonly to: MachineState;
-  /** Numbers of the arrivals of what was sent. */
+  /** The messages that the node has sent, as the numbers of the choices that deliver them. */
   readonly sent: readonly number[];
-  /** From the fingerprints of a state to those of the next. */
+  /** The amount by which the node and the messages in flight change the fingerprints of the cluster's state. */
   readonly change: Fingerprints;
-  /** Of `claims`; 0: there are none. */
+  /** A number that identifies `claims`, or 0 if there are none. */
   readonly claimsNumber: number;
   readonly claims: readonly Claim[];
   readonly beliefs: readonly Belief[];
-  /** The machine breaks a property by itself. */
+  /** True if the node has violated a property on its own. */
   readonly broken: boolean;
 }
 
 export class Machines {
-  /** By number. */
+  /** Every choice that has occurred, indexed by its number. */
   readonly choices: Choice[] = [];
-  /** All that have occurred, by number. */
+  /** Every state that has occurred, indexed by its number. */
   readonly states: MachineState[] = [];
   readonly #setup: ClusterSetup;
   readonly #renamings: readonly Renaming[];
@@ -89,7 +91,7 @@ export class Machines {
     return this.#choicesByText.get(text) ?? this.#addChoice(text, { node, type: 'campaign', inputs, fingerprints: this.#noFingerprints });
   }
 
-  /** It loses what is not on its disk, and starts again. */
+  /** Returns the choice in which the node loses whatever is not on its disk, and restarts. */
   crash(node: NodeId): Choice {
     const text = `crash ${node}`;
     return (
@@ -98,7 +100,7 @@ export class Machines {
     );
   }
 
-  /** The request number `call` of all, and number `seq` of those asked here. */
+  /** Returns the choice of a client's write. It is the `call`-th request of the behaviour, and the `seq`-th one at this node. */
   request(node: NodeId, call: number, seq: number): Choice {
     const text = `request ${node} ${call} ${seq}`;
     const request = { call, client: node, seq, op: { type: 'put', key: 'x', value: `${call}` } } as const;
@@ -121,18 +123,19 @@ export class Machines {
     subtractFrom(change, choice.fingerprints);
     for (const { fingerprints } of sent) addTo(change, fingerprints);
     const claimsNumber = claims.length === 0 ? 0 : ++this.#claimSetCount;
-    const answer = { to, sent: sent.map((each) => each.number), change, claimsNumber, claims, beliefs, broken };
-    before.transitions.set(choice.number, answer);
-    return answer;
+    const transition = { to, sent: sent.map((each) => each.number), change, claimsNumber, claims, beliefs, broken };
+    before.transitions.set(choice.number, transition);
+    return transition;
   }
 
   #addChoice(text: string, choice: Omit<Choice, 'number'>): Choice {
-    const asked = { ...choice, number: this.choices.length };
-    this.choices.push(asked);
-    this.#choicesByText.set(text, asked);
-    return asked;
+    const numbered = { ...choice, number: this.choices.length };
+    this.choices.push(numbered);
+    this.#choicesByText.set(text, numbered);
+    return numbered;
   }
 
+  /** Starts a new node and brings it into `state`. The node records only what happens afterwards. */
   #replayTo(state: MachineState): ReplayedNode {
     const inputs: NodeInput[] = [];
     for (let cause = state.cause; cause !== undefined; cause = cause.before.cause) inputs.unshift(...cause.choice.inputs);

@@ -1,4 +1,7 @@
-/** A behaviour that was found by machines apart, as a run of the whole cluster: a scenario, watched by all monitors. */
+/**
+ * Replays a behaviour that the search has found on separate nodes as a run of the whole cluster, with all monitors, and returns its
+ * scenario.
+ */
 
 import type { Scenario } from '#scenario';
 import type { Command, PropertyName } from '#sim';
@@ -8,23 +11,23 @@ import { type Renaming, renamingsOf } from './fingerprints.ts';
 import type { Choice } from './machines.ts';
 import { messageText } from './text.ts';
 
-/** What a choice is in a run; `undefined`: the message that is to arrive is not on its way. */
+/** The fields of a choice that are needed to turn it into commands. */
 export type ReplayChoice = Pick<Choice, 'type' | 'node' | 'inputs'>;
 
-/** Messages wait for a person, and a disk is done at the moment at which it begins. */
+/** Returns the setup of a cluster in which writing to the disk and applying take no time, and the network has no jitter. */
 export function untimedCluster(voters: number, brokenRules: ClusterSetup['brokenRules']): ClusterSetup {
   return { ...DEFAULT_SETUP, voters, brokenRules, flushLatency: 0, flushJitter: 0, applyLatency: 0, jitter: 0 };
 }
 
 export interface BreadthFound {
   readonly property: PropertyName;
-  /** The fewest choices that lead there. */
+  /** The smallest number of choices that lead to the violation. */
   readonly depth: number;
   readonly scenario: Scenario;
   readonly frame: number;
 }
 
-/** What is broken in the run of these choices first, if anything is. */
+/** Replays the choices, and returns the first violation, if there is one. */
 export function replayChoices(cluster: ClusterSetup, choices: readonly ReplayChoice[]): BreadthFound | undefined {
   const run = startUntimedRun(cluster);
   for (const [done, choice] of choices.entries()) {
@@ -36,7 +39,7 @@ export function replayChoices(cluster: ClusterSetup, choices: readonly ReplayCho
   return undefined;
 }
 
-/** All machines have started, and what is sent waits. */
+/** Returns a run in which all nodes have started, and every message is held until it is chosen. */
 export function startUntimedRun(cluster: ClusterSetup): DrivenRun {
   const run = new DrivenRun(cluster, 1);
   run.act({ type: 'hold-all', on: true });
@@ -44,7 +47,7 @@ export function startUntimedRun(cluster: ClusterSetup): DrivenRun {
   return run;
 }
 
-/** Until there is nothing left to do but to choose. */
+/** Gives the commands of a choice, and lets their immediate effects happen. It stops at a violation. */
 export function applyChoice(run: DrivenRun, choice: ReplayChoice): void {
   for (const command of commandsOf(run.head, choice)) {
     run.act(command);
@@ -53,7 +56,7 @@ export function applyChoice(run: DrivenRun, choice: ReplayChoice): void {
   }
 }
 
-/** What happens by itself without time: starts, arrivals, disks. */
+/** Runs the events that are due without any time passing, such as starts, deliveries and fsyncs. */
 function settle(run: DrivenRun): void {
   while (run.head.violations.length === 0 && run.due() === run.head.time && run.step());
 }

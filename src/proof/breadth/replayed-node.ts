@@ -1,4 +1,7 @@
-/** One machine by itself, from its first start on: what it is asked one thing after another, its disk done at once, watched by the monitors of `sim`. */
+/**
+ * A single node that runs outside a cluster, from its first start on. Its disk finishes all work at once, and the monitors of `sim` check
+ * it.
+ */
 import { LocalHost, type NodeInput, type NodeOutput } from '#node';
 import { assert, type Message, type NodeId } from '#raft';
 import { type ClusterSetup, foldNode, Machine, Monitors, type NodeView, nodeConfig, type PropertyName } from '#sim';
@@ -9,15 +12,16 @@ export const CRASH: NodeInput = { type: 'crash', ticks: 0, survive: { keep: 0, t
 
 const IDLE = { flushDue: 0, saving: false };
 
-/** Judged by what others hold or have said (claims.ts). */
+/** The properties that the monitors cannot judge on a single node. The search checks them with the node's claims instead. */
 const CROSS_NODE_PROPERTIES: ReadonlySet<PropertyName> = new Set(['durable-quorum', 'elected-by-quorum']);
 
 export class ReplayedNode {
   view: NodeView;
-  /** Since it is listened to: what it sent and claimed, and whether it broke a property by itself. */
+  /** The messages, claims and beliefs since `startRecording`. */
   readonly sent: Message[] = [];
   readonly claims: Claim[] = [];
   readonly beliefs: Belief[] = [];
+  /** True if the node has violated a property on its own since `startRecording`. */
   broken = false;
   #isRecording = false;
   readonly #host: LocalHost;
@@ -30,7 +34,7 @@ export class ReplayedNode {
     this.#monitors = new Monitors(setup, (id) => (id === node ? this.view : undefined));
   }
 
-  /** Until its disk has nothing to do. */
+  /** Handles an input, and then all the disk work that follows from it. */
   run(input: NodeInput): void {
     const due = [input];
     for (let next = due.shift(); next !== undefined; next = due.shift()) {
@@ -42,7 +46,7 @@ export class ReplayedNode {
     this.#isRecording = true;
   }
 
-  /** Ends it: the process as it was, and what a crash has left of the machine. */
+  /** Crashes the node. Returns its process as it was before the crash, and the state that the crash has left. */
   end(): { readonly process: unknown; readonly afterCrash: NodeOutput['node'] } {
     const process: unknown = Reflect.get(Reflect.get(this.#host, 'node'), 'process');
     assert((process !== undefined) === (this.view.health === 'up'), 'a machine that is up has a process');

@@ -1,4 +1,4 @@
-/** The work of a breadth-first search, a few states at a time. */
+/** The sequential breadth-first search. It can be advanced a few states at a time. */
 import { assert } from '#raft';
 import type { Breadth, BreadthProgress, BreadthReport } from './breadth.ts';
 import { FingerprintSet } from './fingerprints.ts';
@@ -9,7 +9,7 @@ import type { BreadthState } from './state.ts';
 import { Steps } from './steps.ts';
 import { Trail } from './trail.ts';
 
-/** States looked at between two reports. */
+/** The number of states that are expanded between two reports of progress. */
 const STRIDE = 64;
 
 export class BreadthSearch {
@@ -18,11 +18,11 @@ export class BreadthSearch {
   readonly steps: Steps;
   readonly seen = new FingerprintSet();
   readonly trail = new Trail();
-  /** States whose choices are tried; there is one left, or all is over. */
+  /** The states that are being expanded. Unless the search is over, at least one of them is left. */
   level: Level;
-  /** Choices that have led to the states of `level`. */
+  /** The number of choices that lead to the states in `level`. */
   depth = 0;
-  /** What they lead to. */
+  /** The new states that those in `level` lead to. */
   #next: Level;
   #maxDepth = 0;
   readonly #options: Breadth;
@@ -50,7 +50,7 @@ export class BreadthSearch {
     return this.isExhausted || this.found !== undefined || this.seen.size >= this.#options.states;
   }
 
-  /** Looks at so many states more, if there are as many. */
+  /** Expands at most `most` more states. */
   advance(most: number): void {
     for (let done = 0; done < most && !this.isOver; done++) {
       this.#expand(this.level.take());
@@ -58,11 +58,11 @@ export class BreadthSearch {
     }
   }
 
-  /** Until so many states of one depth are to be looked at, of which none has been; else to its end. Tells every few milliseconds how far it is. */
-  advanceUntil(states = Number.POSITIVE_INFINITY, tell: (progress: BreadthProgress) => void = () => {}): void {
+  /** Advances to the beginning of the first depth that has at least `states` states, or else to the end of the search. */
+  advanceUntil(states = Number.POSITIVE_INFINITY, onProgress: (progress: BreadthProgress) => void = () => {}): void {
     for (let done = 1; !this.isOver && (this.level.taken > 0 || this.level.size < states); done++) {
       this.advance(1);
-      if (done % STRIDE === 0) tell(this.progress);
+      if (done % STRIDE === 0) onProgress(this.progress);
     }
   }
 
@@ -90,7 +90,7 @@ export class BreadthSearch {
   }
 }
 
-/** What machines apart and a ledger say must be so in a run of the whole cluster. */
+/** Reproduces a violation, which was found on separate nodes, in a run of the whole cluster. Throws if that run does not show it. */
 export function confirmViolation({ cluster, machines }: Steps, trail: Trail, { number }: BreadthState, choice: Choice): BreadthFound {
   const before = trail.to(number).map((each) => machines.choices[each] as Choice);
   const found = replayChoices(cluster, [...before, choice]);

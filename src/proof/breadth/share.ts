@@ -1,6 +1,9 @@
 /**
- * A breadth-first search by several that hold no memory in common, with the result of one (together.ts has their order). All begin alike, until there are enough states to
- * share. From then on a state stays with who found it first, so nobody needs the names that another has given to machines and messages: only fingerprints are told.
+ * One worker's share of a parallel breadth-first search, whose result equals that of a sequential one. The workers have no common memory,
+ * and parallel.ts coordinates them.
+ *
+ * All workers run the same search until a depth has enough states to divide. From then on, a state stays with the worker that found it
+ * first. The workers thus exchange only fingerprints, and each can number its node states and messages in its own way.
  */
 import type { Breadth, BreadthProgress } from './breadth.ts';
 import { Level } from './level.ts';
@@ -8,29 +11,30 @@ import type { BreadthFound } from './replay.ts';
 import { BreadthSearch, confirmViolation } from './search.ts';
 import { IntList } from './trail.ts';
 
-/** States of one depth from which on they are shared. */
+/** The number of states that a depth must have before they are divided among the workers. */
 export const MIN_STATES_TO_SHARE = 20_000;
-/** Into so many blocks, dealt out in turn: neighbours lead to the same states, which nobody needs to find twice. */
+/** The number of blocks into which that depth is cut. Neighbouring states often have the same successors, so a block goes to one worker. */
 const BLOCKS = 200;
 
-/** As far as all go alike. */
+/** Runs the part of the search that is the same in all workers. */
 export function searchUntilShared(
   options: Breadth,
-  enough = MIN_STATES_TO_SHARE,
-  tell?: (progress: BreadthProgress) => void,
+  minStates = MIN_STATES_TO_SHARE,
+  onProgress?: (progress: BreadthProgress) => void,
 ): BreadthSearch {
   const search = new BreadthSearch(options);
-  search.advanceUntil(enough, tell);
+  search.advanceUntil(minStates, onProgress);
   return search;
 }
 
 export interface ShareReport {
   /**
-   * Of each state looked at: its place among all of its depth, how many choices it has and how many states they lead to that are new here; and of each of these the two halves
-   * of its fingerprint, and how many choices had been tried.
+   * Three numbers for each expanded state: its position in its depth, its number of choices, and the number of its successors that are new
+   * to this share. Three more follow for each such successor: the two halves of its fingerprint, and the number of the state's choices that
+   * had been tried when it was found.
    */
   readonly numbers: Int32Array;
-  /** Comes of the last choice of the last of them. */
+  /** The violation that the last choice of the last state has caused, if there is one. */
   readonly found: BreadthFound | undefined;
 }
 
@@ -39,7 +43,7 @@ export class BreadthShare {
   readonly #maxDepth: number;
   #depth: number;
   #level: Level;
-  /** By the states of `#level`, and of the next: their places among all of their depth; -1: another's. */
+  /** The position of each state of `#level` among all states of its depth, or -1 if the state belongs to another share. */
   #positions: IntList;
   #next: Level;
   #nextPositions = new IntList();
@@ -53,25 +57,26 @@ export class BreadthShare {
     this.#next = new Level(this.#search.steps);
     this.#positions = new IntList();
     const { size } = this.#level;
-    for (let place = 0; place < size; place++) this.#positions.push(Math.floor((BLOCKS * place) / size) % of === index ? place : -1);
+    for (let position = 0; position < size; position++)
+      this.#positions.push(Math.floor((BLOCKS * position) / size) % of === index ? position : -1);
   }
 
-  /** Looks at its states of that depth whose place is below `to`. */
+  /** Expands this share's remaining states of the given depth whose position is below `to`. */
   expand(depth: number, to: number): ShareReport {
     if (depth > this.#depth) this.#goDeeper();
-    const told = new IntList();
+    const report = new IntList();
     while (this.#found === undefined && this.#level.taken < this.#level.size) {
-      const place = this.#positions.at(this.#level.taken);
-      if (place >= to) break;
-      if (place < 0) this.#level.take();
-      else this.#expandNext(place, told);
+      const position = this.#positions.at(this.#level.taken);
+      if (position >= to) break;
+      if (position < 0) this.#level.take();
+      else this.#expandNext(position, report);
     }
-    return { numbers: told.packed(), found: this.#found };
+    return { numbers: report.packed(), found: this.#found };
   }
 
-  /** The places of what it told of, in that order; -1: another has found it before. */
-  assignPositions(places: Int32Array): void {
-    for (const place of places) this.#nextPositions.push(place);
+  /** Takes the positions of the reported successors, in the order of the reports. -1 means that another share found the state first. */
+  assignPositions(positions: Int32Array): void {
+    for (const position of positions) this.#nextPositions.push(position);
   }
 
   #goDeeper(): void {
@@ -80,12 +85,12 @@ export class BreadthShare {
     [this.#positions, this.#nextPositions] = [this.#nextPositions, new IntList()];
   }
 
-  #expandNext(place: number, told: IntList): void {
+  #expandNext(position: number, report: IntList): void {
     const { steps, seen, trail } = this.#search;
     const state = this.#level.take();
     const choices = steps.choices;
-    const head = told.length;
-    for (const number of [place, 0, 0]) told.push(number);
+    const head = report.length;
+    for (const number of [position, 0, 0]) report.push(number);
     let count = 0;
     for (const { choice, to } of steps.from(state, this.#depth)) {
       if (to === undefined) {
@@ -94,10 +99,10 @@ export class BreadthShare {
       }
       if (!seen.add(steps.fingerprints)) continue;
       count += 1;
-      for (const number of [seen.low, seen.high, steps.choices - choices]) told.push(number);
+      for (const number of [seen.low, seen.high, steps.choices - choices]) report.push(number);
       if (this.#depth + 1 < this.#maxDepth) this.#next.put({ ...to, number: trail.add(state.number, choice.number) });
     }
-    told.set(head + 1, steps.choices - choices);
-    told.set(head + 2, count);
+    report.set(head + 1, steps.choices - choices);
+    report.set(head + 2, count);
   }
 }

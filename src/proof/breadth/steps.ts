@@ -1,4 +1,4 @@
-/** What one state of the cluster leads to, choice by choice. */
+/** Computes the successors of a state of the cluster, one choice at a time. */
 import type { NodeId, Term } from '#raft';
 import type { ClusterSetup } from '#sim';
 import type { Bounds, Breadth } from './breadth.ts';
@@ -12,7 +12,7 @@ import { type BreadthState, lossCombinations, replaceFlights } from './state.ts'
 
 interface BreadthStep {
   readonly choice: Choice;
-  /** Undefined: a property is broken there, as far as machines apart and a ledger can say. */
+  /** The next state, or undefined if the checks of the single nodes and the ledger show a violation. */
   readonly to: Omit<BreadthState, 'number'> | undefined;
 }
 
@@ -22,13 +22,13 @@ export class Steps {
   readonly machines: Machines;
   readonly ledgers: Ledgers;
   readonly budgets: Budgets;
-  /** Choices tried, in all states looked at. */
+  /** The number of choices tried so far, in all states together. */
   choices = 0;
-  /** Fingerprints of the state that the newest step leads to. */
+  /** The fingerprints of the state that the latest step leads to. The next step overwrites them. */
   readonly fingerprints: Fingerprints;
   readonly #bounds: Bounds;
   readonly #maxFlights: number;
-  /** Of the state that is looked at. */
+  /** The fingerprints of the state that is being expanded. */
   readonly #before: Fingerprints;
 
   constructor({ voters, brokenRules, bounds, symmetric = true }: Breadth) {
@@ -47,14 +47,14 @@ export class Steps {
     this.fingerprints.set(this.#before);
   }
 
-  /** In an order that depends on nothing but the way that has led to the state. `depth`: choices on that way. */
+  /** Yields the steps from a state that is `depth` choices deep. Their order depends only on the path that has led to the state. */
   *from(state: BreadthState, depth: number): Generator<BreadthStep, void> {
     this.#sum(state);
     for (const choice of this.#choicesIn(state, depth)) {
       this.choices += 1;
       const step = this.#step(state, choice);
-      const many = (step.to?.flights.length ?? 0) - this.#maxFlights;
-      if (many > 0) yield* this.#withLosses(step, many);
+      const excess = (step.to?.flights.length ?? 0) - this.#maxFlights;
+      if (excess > 0) yield* this.#withLosses(step, excess);
       else yield step;
     }
   }
@@ -71,7 +71,7 @@ export class Steps {
     for (const flight of flights) addTo(sum, this.arrival(flight).fingerprints);
   }
 
-  /** Messages that say the same are one choice. */
+  /** Yields the choices that the bounds allow. Equal messages are a single choice. */
   *#choicesIn({ machines, flights, budget }: BreadthState, depth: number): Generator<Choice> {
     const bounds = this.#bounds;
     for (let i = 0; i < flights.length; i++) if (flights[i] !== flights[i - 1]) yield this.arrival(flights[i] as number);
@@ -87,17 +87,17 @@ export class Steps {
 
   #step(state: BreadthState, choice: Choice): BreadthStep {
     const { machines, ledger, flights } = state;
-    const answer = this.machines.transition(machines[choice.node - 1] as MachineState, choice);
-    const told = answer.claimsNumber === 0 ? ledger : this.ledgers.after(ledger, answer.claimsNumber, answer.claims);
-    if (told === undefined || answer.broken || !isConfirmedByPeers(answer, ledger, machines)) return { choice, to: undefined };
-    const changed = machines.with(choice.node - 1, answer.to);
-    const now = this.ledgers.prune(told, oldestTermOf(changed));
+    const transition = this.machines.transition(machines[choice.node - 1] as MachineState, choice);
+    const recorded = transition.claimsNumber === 0 ? ledger : this.ledgers.after(ledger, transition.claimsNumber, transition.claims);
+    if (recorded === undefined || transition.broken || !isConfirmedByPeers(transition, ledger, machines)) return { choice, to: undefined };
+    const changed = machines.with(choice.node - 1, transition.to);
+    const pruned = this.ledgers.prune(recorded, oldestTermOf(changed));
     const budget = this.budgets.after(state.budget, choice);
     this.fingerprints.set(this.#before);
-    addTo(this.fingerprints, answer.change);
-    if (now !== ledger) this.#exchange(ledger, now);
+    addTo(this.fingerprints, transition.change);
+    if (pruned !== ledger) this.#exchange(ledger, pruned);
     if (budget !== state.budget) this.#exchange(state.budget, budget);
-    return { choice, to: { machines: changed, flights: replaceFlights(flights, choice.number, answer.sent), budget, ledger: now } };
+    return { choice, to: { machines: changed, flights: replaceFlights(flights, choice.number, transition.sent), budget, ledger: pruned } };
   }
 
   #exchange(before: Budget | Ledger, after: Budget | Ledger): void {
@@ -105,10 +105,10 @@ export class Steps {
     addTo(this.fingerprints, after.fingerprints);
   }
 
-  /** Each way to lose `many` messages. */
-  *#withLosses({ choice, to }: BreadthStep, many: number): Generator<BreadthStep> {
+  /** Yields the step once for each way to lose `excess` of the messages in flight. */
+  *#withLosses({ choice, to }: BreadthStep, excess: number): Generator<BreadthStep> {
     if (to === undefined) return;
-    for (const lost of lossCombinations(to.flights, many)) {
+    for (const lost of lossCombinations(to.flights, excess)) {
       let { flights } = to;
       for (const flight of lost) {
         flights = replaceFlights(flights, flight, []);
@@ -126,7 +126,7 @@ function oldestTermOf(machines: readonly MachineState[]): Term {
   return oldest;
 }
 
-/** Whether what the others hold bears out what a machine takes for durable. */
+/** Returns true if the other nodes' disks hold the entries that the transition's node believes to be replicated or committed. */
 function isConfirmedByPeers({ claims, beliefs }: NodeTransition, { committed }: Ledger, machines: readonly MachineState[]): boolean {
   const viewOf = (id: NodeId) => (machines[id - 1] as MachineState).view;
   for (const belief of beliefs) if (!isBeliefTrue(viewOf(belief.peer), belief)) return false;

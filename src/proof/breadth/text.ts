@@ -1,39 +1,44 @@
 /**
- * What makes two machines the same, and two messages: all that they hold, as text, with the members renamed. A machine holds whatever its objects hold, private or not, but for
- * what is named here: so what is added to a machine tells states apart until somebody says that it does not.
+ * Describes nodes and messages as text, with the node IDs renamed. The search treats two of them as equal if their texts are equal.
+ *
+ * A node's text includes every field of its objects, even a private one, unless `LEFT_OUT` names it. A new field thus distinguishes states
+ * until it is listed there. The sets below name fields as strings, so they must follow when a field is renamed.
  */
 import { decodeRequest, type NodeOutput } from '#node';
 import { assert, type Entry, type Message } from '#raft';
 import type { Renaming } from './fingerprints.ts';
 
-/** What all the rest is held by; constants; names of work; who waits for an answer; what is derived from the rest; and time and chance, which stand still here. */
+/**
+ * The fields that do not distinguish states. Row by row, they are back references and constants; outputs, IDs of disk work and waiting
+ * calls; derived values; and timers, which never run in this search.
+ */
 const LEFT_OUT = new Set([
   ...['member', 'config', 'rules', 'async', 'allowUnstable', 'metadata', 'segmentBytes'],
   ...['viewer', 'out', 'changes', 'reset', 'waitingCalls', 'flushes', 'nextFlushId', 'nextBatchId'],
   ...['byId', 'incoming', 'outgoing', 'incomingMatches', 'outgoingMatches'],
   ...['electionElapsed', 'heartbeatElapsed', 'randomizedElectionTimeout'],
-  // The bytes of the disk: what a restart would find on it stands for them.
+  // The bytes on the disk are represented by the state that a restart would recover from them.
   ...['disk', 'writer', 'held', 'sequence', 'temporary', 'marks', 'unsyncedOps', 'unsyncedBytes'],
 ]);
 
-/** Numbers that are members. */
+/** The fields that hold a node ID. */
 const MEMBER = new Set(['id', 'vote', 'lead', 'leadTransferee', 'toldLead', 'toldVote']);
-/** Lists of members, or by members, in no order that matters. */
+/** The fields that hold a list of node IDs, or of one object for each node, whose order does not matter. */
 const MEMBERS = new Set(['voters', 'votersOutgoing', 'learners', 'learnersNext', 'voterIds', 'peers']);
-/** Tables by member. */
+/** The fields that hold a map whose keys are node IDs. */
 const BY_MEMBER = new Set(['votes', 'sessions', 'acks']);
 
-/** A process, and what a crash would leave of the machine. */
+/** Describes a node's process, and the state that a crash would leave on its disk. */
 export function machineText(process: unknown, { durable, log }: NodeOutput['node'], renaming: Renaming): string {
   return `${textOf('', process, renaming)} ${textOf('', { durable, log }, renaming)}`;
 }
 
 export function messageText(message: Message, renaming: Renaming): string {
-  // No log is compacted here.
+  // The search never compacts a log.
   assert(message.snapshot === undefined, 'no snapshot is sent');
   const { type, from, to, term, logTerm, index, commit, vote, reject, rejectHint, context, entries } = message;
-  const who = `${type} ${renaming[from]} ${renaming[to]} ${renaming[vote]}`;
-  return `${who} ${term} ${logTerm} ${index} ${commit} ${reject} ${rejectHint} ${context ?? ''} ${entriesText(entries, renaming)}`;
+  const header = `${type} ${renaming[from]} ${renaming[to]} ${renaming[vote]}`;
+  return `${header} ${term} ${logTerm} ${index} ${commit} ${reject} ${rejectHint} ${context ?? ''} ${entriesText(entries, renaming)}`;
 }
 
 export function entriesText(entries: readonly Entry[], renaming: Renaming): string {
@@ -56,15 +61,15 @@ function textOf(name: string, value: unknown, renaming: Renaming): string {
   if ('rejectHint' in value) return messageText(value as Message, renaming);
   if (isRing(value)) return `${value.bytes} ${ringOf(value)}`;
   let text = '{';
-  for (const [key, held] of Object.entries(value)) {
-    if (LEFT_OUT.has(key) || typeof held === 'function') continue;
-    text += `${key}:${textOf(key, held, renaming)} `;
+  for (const [key, field] of Object.entries(value)) {
+    if (LEFT_OUT.has(key) || typeof field === 'function') continue;
+    text += `${key}:${textOf(key, field, renaming)} `;
   }
   return `${text}}`;
 }
 
 function mapText(name: string, map: ReadonlyMap<unknown, unknown>, renaming: Renaming): string {
-  const rows = [...map].map(([key, held]) => `${BY_MEMBER.has(name) ? renaming[key as number] : key}:${textOf('', held, renaming)}`);
+  const rows = [...map].map(([key, field]) => `${BY_MEMBER.has(name) ? renaming[key as number] : key}:${textOf('', field, renaming)}`);
   return rows.sort().join();
 }
 
@@ -76,7 +81,7 @@ function listText(name: string, list: readonly unknown[], renaming: Renaming): s
     .join();
 }
 
-/** Where a ring begins does not matter, nor what has left it. */
+/** The ring buffer of a leader's in-flight messages. Only its current items matter, and not where they begin in the buffer. */
 interface Ring {
   readonly count: number;
   readonly bytes: number;

@@ -1,6 +1,6 @@
-/** Where states came from, and those of one depth: whole numbers, packed. */
+/** Compact storage for the breadth-first search: a list of integers, and the path to each state. */
 
-/** A list of whole numbers that grows. */
+/** A growing list of 32-bit integers. */
 export class IntList {
   length = 0;
   #values = new Int32Array(1_024);
@@ -14,21 +14,21 @@ export class IntList {
     this.#values[this.length++] = value;
   }
 
-  at(place: number): number {
-    return this.#values[place] as number;
+  at(index: number): number {
+    return this.#values[index] as number;
   }
 
-  set(place: number, value: number): void {
-    this.#values[place] = value;
+  set(index: number, value: number): void {
+    this.#values[index] = value;
   }
 
-  /** A copy of no more than there is. */
+  /** Returns a copy of the values, without the spare capacity. */
   packed(): Int32Array<ArrayBuffer> {
     return this.#values.slice(0, this.length);
   }
 }
 
-/** For each state, in the order found, the state and the choice that led to it first. State 0 is the first. */
+/** Records, for each state, the state and the choice that first led to it. State 0 is the initial state. */
 export class Trail {
   readonly #from = new IntList();
   readonly #choice = new IntList();
@@ -37,14 +37,14 @@ export class Trail {
     this.add(0, 0);
   }
 
-  /** Gives the number of the new state. */
+  /** Records a new state, and returns its number. */
   add(from: number, choice: number): number {
     this.#from.push(from);
     this.#choice.push(choice);
     return this.#from.length - 1;
   }
 
-  /** The choices that lead to a state. */
+  /** Returns the numbers of the choices that lead from the initial state to `state`. */
   to(state: number): readonly number[] {
     const choices: number[] = [];
     for (let at = state; at > 0; at = this.#from.at(at)) choices.unshift(this.#choice.at(at));

@@ -1,8 +1,8 @@
-/** Looking at every behaviour up to a bound, with reports while it goes on. Real time is handed in. */
+/** Runs the breadth-first search in the search worker, and reports its progress. The caller supplies the real clock. */
 import { type Breadth, parallelBreadthSearch, type RemoteShare } from '#proof';
 import type { ExploreEffort, ExploreJob, ExploreReport } from './search-protocol.ts';
 
-/** Milliseconds from one report to the next. */
+/** The time between two reports, in milliseconds. */
 const SLICE = 80;
 const MEMBERS = 3;
 
@@ -10,7 +10,7 @@ export function breadthOf({ brokenRules, bounds, states }: ExploreJob): Breadth 
   return { voters: MEMBERS, brokenRules, bounds, states };
 }
 
-/** The last report is `reached` or `unbroken`. `others`: take the shares from number 1 on. */
+/** Runs the search to its end, where it reports `reached` or `unbroken`. `others` hold the shares from 1 on. */
 export async function explore(
   job: ExploreJob,
   millis: () => number,

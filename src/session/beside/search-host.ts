@@ -1,4 +1,4 @@
-/** The page's side of the worker of proofs: a search that can be stopped at any moment, and a counter of what the rules are asked. */
+/** The page's side of the search worker. It starts and stops searches, and requests counts of the rules' decisions. */
 
 import { startTaskWorker } from '#page/start-task-worker.ts';
 import type {
@@ -15,17 +15,20 @@ import { WorkerHandle } from './worker-handle.ts';
 
 type Failed = SearchReport & { readonly type: 'failed' };
 
-/** A worker that a browser kills for want of memory says nothing. Far more than one slice; milliseconds. */
-const PATIENCE = 30_000;
+/**
+ * The timeout in milliseconds, which is far longer than the time between reports. A worker that is killed for lack of memory sends no
+ * error.
+ */
+const TIMEOUT = 30_000;
 
-/** Workers of a search at most. */
+/** The maximum number of workers for one search. */
 const WORKERS = 8;
 
 /**
- * Searches in workers, one a core, until `found`, `nothing` or `failed` is reported; the hit is the same with any number of them. Gives how
- * to stop it: at once, and then nothing more is reported.
+ * Starts a random search with one worker for each core, which ends by reporting `found`, `nothing` or `failed`. The hit is the same with
+ * any number of workers. Returns a function that stops the search at once, after which nothing more is reported.
  */
-export function startSearch(job: SearchJob, report: (report: SearchReport) => void, cores = coresHere()): () => void {
+export function startSearch(job: SearchJob, report: (report: SearchReport) => void, cores = coreCount()): () => void {
   const of = Math.min(cores, WORKERS);
   const helpers: WorkerHandle<ProofRequest, ProofReply>[] = [];
   const endAll = () => {
@@ -33,14 +36,14 @@ export function startSearch(job: SearchJob, report: (report: SearchReport) => vo
   };
   const main = startWork<SearchReport>(
     { type: 'search', job, of },
-    (told) => {
-      if (told.type !== 'searching') endAll();
-      report(told);
+    (update) => {
+      if (update.type !== 'searching') endAll();
+      report(update);
     },
     (reply) => (reply.type === 'search' ? reply.report : undefined),
   );
   for (let index = 2; index <= of; index += 1) {
-    // One that breaks is no loss: the search does its work too.
+    // A helper's failure can be ignored, because the main worker then runs that helper's schedules itself.
     const helper = startWorker(
       (reply) => reply.type === 'helped' && main.tell({ type: 'helped', made: reply.made }),
       () => {},
@@ -55,65 +58,65 @@ export function startSearch(job: SearchJob, report: (report: SearchReport) => vo
   };
 }
 
-function coresHere(): number {
+function coreCount(): number {
   return globalThis.navigator?.hardwareConcurrency ?? 1;
 }
 
-/** The same, until `reached`, `unbroken` or `failed`. */
-export function startExploring(job: ExploreJob, report: (report: ExploreReport) => void, cores = coresHere()): () => void {
+/** Starts a breadth-first search, which ends by reporting `reached`, `unbroken` or `failed`. Returns a function that stops it. */
+export function startExploring(job: ExploreJob, report: (report: ExploreReport) => void, cores = coreCount()): () => void {
   const of = Math.min(cores, WORKERS);
-  const sharers: WorkerHandle<ProofRequest, ProofReply>[] = [];
+  const shareWorkers: WorkerHandle<ProofRequest, ProofReply>[] = [];
   const endAll = () => {
-    for (const sharer of sharers) sharer.end();
+    for (const shareWorker of shareWorkers) shareWorker.end();
     main.end();
   };
-  const told = (news: ExploreReport) => {
+  const update = (news: ExploreReport) => {
     if (news.type !== 'exploring') endAll();
     report(news);
   };
   const others = Array.from({ length: of - 1 }, (_, i) => {
     const { port1, port2: port } = new MessageChannel();
-    // Without its share nothing can be said of all.
-    const sharer = startWorker(
+    // The search is incomplete without any one share, so a worker's failure ends it.
+    const shareWorker = startWorker(
       () => false,
-      (detail) => told({ type: 'failed', detail }),
+      (detail) => update({ type: 'failed', detail }),
       undefined,
     );
-    sharer.tell({ type: 'share', job, index: i + 1, of, port }, [port]);
-    sharers.push(sharer);
+    shareWorker.tell({ type: 'share', job, index: i + 1, of, port }, [port]);
+    shareWorkers.push(shareWorker);
     return port1;
   });
   const main = startWork<ExploreReport>(
     { type: 'explore', job, others },
-    told,
+    update,
     (reply) => (reply.type === 'explore' ? reply.report : undefined),
     others,
   );
   return endAll;
 }
 
-/** Reports after which nothing comes. */
+/** The types of the reports with which a worker finishes. */
 const LAST: ReadonlySet<string> = new Set(['found', 'nothing', 'reached', 'unbroken']);
 
 function startWork<Report extends { readonly type: string }>(
   request: ProofRequest,
   report: (report: Report | Failed) => void,
   reportIn: (reply: ProofReply) => Report | undefined,
-  given: readonly Transferable[] = [],
+  transfer: readonly Transferable[] = [],
 ): { readonly end: () => void; readonly tell: (request: ProofRequest) => boolean } {
   const worker = startWorker(
     (reply) => {
-      const told = reportIn(reply);
-      if (told === undefined) return true;
-      const isLast = LAST.has(told.type);
+      const update = reportIn(reply);
+      if (update === undefined) return true;
+      const isLast = LAST.has(update.type);
       if (isLast) worker.end();
-      report(told);
+      report(update);
       return !isLast;
     },
     (detail) => report({ type: 'failed', detail }),
-    PATIENCE,
+    TIMEOUT,
   );
-  worker.ask(request, given);
+  worker.ask(request, transfer);
   const tell = (more: ProofRequest) => {
     worker.tell(more);
     return true;
@@ -121,12 +124,12 @@ function startWork<Report extends { readonly type: string }>(
   return { end: () => worker.end(), tell };
 }
 
-/** Counts one run after another in a worker that stays; only what was asked last is answered. */
+/** Counts the rules' decisions in a worker that is kept between requests. Only the latest request is answered. */
 export class RuleCounter {
   readonly #worker: WorkerHandle<ProofRequest, ProofReply>;
   #asked = 0;
 
-  /** `failed`: there is no answer to come any more. */
+  /** `failed` is called if the worker fails, after which no request is answered. */
   constructor(counted: (report: CountReport) => void, failed: (detail: string) => void) {
     this.#worker = startWorker(
       (reply) => {

@@ -1,4 +1,4 @@
-/** What the worker of proofs is asked, and what it reports: plain data. */
+/** The messages between the page and the search worker, which are plain data. */
 import type {
   Bounds,
   BreadthFound,
@@ -16,43 +16,43 @@ import type { FrameNumber } from '#sim';
 
 export interface SearchJob {
   readonly brokenRules: readonly BreakId[];
-  /** Looked for; undefined: any broken property. */
+  /** The situation to search for. If it is undefined, the search looks for any violation. */
   readonly goal: PredicateName | undefined;
-  /** 32-bit unsigned: the same job finds the same run. */
+  /** An unsigned 32-bit integer. The same job always finds the same run. */
   readonly seed: number;
-  /** Limits: events tried in all, and real milliseconds. Making a hit small comes on top. */
+  /** The limit on the total number of events. Like `millis`, the limit in real milliseconds, it does not include minimizing a hit. */
   readonly events: number;
   readonly millis: number;
 }
 
-/** How far a search has come. `millis`: real time. */
+/** The work that a search has done so far. `millis` is real time. */
 export interface SearchEffort {
   readonly schedules: number;
   readonly events: number;
   readonly millis: number;
-  /** Where a goal is looked for: what has gone wrong on the way in other runs. */
+  /** The failures of other runs that a search for a goal has met on its way. */
   readonly aside: readonly OtherFailure[];
 }
 
 export type SearchReport =
   | { readonly type: 'searching'; readonly effort: SearchEffort; readonly strategy: Strategy }
-  /** `tried`: smaller runs tried so far; `acts`: of the smallest of them that still goes wrong. */
+  /** `tried` counts the smaller runs tried so far, and `acts` the commands of the smallest one that still fails. */
   | { readonly type: 'minimising'; readonly effort: SearchEffort; readonly tried: number; readonly acts: number }
-  /** `frame`: where it goes wrong, in the small run, or else in the run as it was hit. */
+  /** `frame` is the frame of the failure, in the minimized run if there is one, and otherwise in the original run. */
   | { readonly type: 'found'; readonly effort: SearchEffort; readonly found: SearchHit; readonly frame: FrameNumber }
   | { readonly type: 'nothing'; readonly effort: SearchEffort; readonly limit: 'events' | 'time' }
-  /** The worker died, says nothing, or there is none. */
+  /** The worker has crashed, has timed out, or could not be started. */
   | { readonly type: 'failed'; readonly detail: string };
 
-/** Every behaviour of three members up to a bound. */
+/** A breadth-first search of every behaviour of three nodes within the bounds. */
 export interface ExploreJob {
   readonly brokenRules: readonly BreakId[];
   readonly bounds: Bounds;
-  /** To look at, at most. */
+  /** The maximum number of states to explore. */
   readonly states: number;
 }
 
-/** `millis`: real time. */
+/** The work that a breadth-first search has done so far. `millis` is real time. */
 export interface ExploreEffort extends BreadthProgress {
   readonly millis: number;
 }
@@ -60,7 +60,10 @@ export interface ExploreEffort extends BreadthProgress {
 export type ExploreReport =
   | { readonly type: 'exploring'; readonly effort: ExploreEffort }
   | { readonly type: 'reached'; readonly effort: ExploreEffort; readonly found: BreadthFound }
-  /** `whole`: every behaviour within the bounds was looked at; else there are more states than it may look at. */
+  /**
+   * No violation was found. `whole` is true if every behaviour within the bounds was explored, and false if the limit of states ended the
+   * search.
+   */
   | { readonly type: 'unbroken'; readonly effort: ExploreEffort; readonly whole: boolean }
   | { readonly type: 'failed'; readonly detail: string };
 
@@ -69,24 +72,24 @@ export interface CountJob {
   readonly head: FrameNumber;
 }
 
-/** What the rules were asked up to `head`. */
+/** The counts of the rules' decisions up to frame `head`. */
 export interface CountReport {
   readonly head: FrameNumber;
   readonly tally: Tally;
 }
 
-/** What a run of a search gave, by its number. */
+/** The outcome of a schedule that a helper has run, with the schedule's number. */
 export type NumberedOutcome = ScheduleOutcome & { readonly number: number };
 
 export type ProofRequest =
-  /** `of`: workers that share the runs, with this one. */
+  /** Starts a random search. `of` is the number of workers that share the schedules, including this one. */
   | { readonly type: 'search'; readonly job: SearchJob; readonly of: number }
-  /** Makes every `of`-th run, from the `index`-th on, for another worker's search. */
+  /** Runs every `of`-th schedule from number `index` on, for another worker's search. */
   | { readonly type: 'help'; readonly job: SearchJob; readonly index: number; readonly of: number }
   | { readonly type: 'helped'; readonly made: readonly NumberedOutcome[] }
-  /** `others`: where those are asked who take shares. */
+  /** Starts a breadth-first search. `others` are the ports of the workers that hold the other shares. */
   | { readonly type: 'explore'; readonly job: ExploreJob; readonly others: readonly MessagePort[] }
-  /** To take the share `index` of `of`, and to be asked by that port. */
+  /** Takes share `index` out of `of` in a breadth-first search, and serves it on `port`. */
   | { readonly type: 'share'; readonly job: ExploreJob; readonly index: number; readonly of: number; readonly port: MessagePort }
   | { readonly type: 'count'; readonly id: number; readonly job: CountJob };
 

@@ -10,10 +10,10 @@ import { Counter, helpInSlices, searchInSlices } from './search-work.ts';
 const millis = (): number => performance.now();
 const reply = (message: ProofReply): void => postMessage(message);
 const counter = new Counter();
-/** Runs that other workers have made for the search here. */
+/** The outcomes of the schedules that helpers have run for this worker's search. */
 const known: SharedSchedules['known'] = new Map();
 
-/** Counts asked for before this one are no longer wanted. */
+/** The ID of the latest request for a count. Any earlier count is abandoned. */
 let wanted = 0;
 
 /** Starts listening to the worker's messages. Call it once. `loadProgram` is called when the rules of an etcd cluster are counted. */
@@ -24,11 +24,11 @@ export function serveSearches(loadProgram: ProgramLoader): void {
 function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
   if (data.type === 'search') {
     const work = searchInSlices(data.job, millis, { of: data.of, known });
-    return inTurns(() => told(work, (report) => reply({ type: 'search', report })));
+    return inTurns(() => runSlice(work, (report) => reply({ type: 'search', report })));
   }
   if (data.type === 'help') {
     const work = helpInSlices(data.job, data.index, data.of, millis);
-    return inTurns(() => told(work, (made) => reply({ type: 'helped', made })));
+    return inTurns(() => runSlice(work, (made) => reply({ type: 'helped', made })));
   }
   if (data.type === 'helped') {
     for (const { number, ...outcome } of data.made) known.set(number, outcome);
@@ -36,7 +36,7 @@ function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
   }
   if (data.type === 'explore') {
     const { job, others } = data;
-    const report = (told: ExploreReport) => reply({ type: 'explore', report: told });
+    const report = (runSlice: ExploreReport) => reply({ type: 'explore', report: runSlice });
     explore(
       job,
       millis,
@@ -60,20 +60,20 @@ function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
   loadRunOptions(job.scenario, loadProgram).then(begin, fail);
 }
 
-/** What goes wrong in a promise is nobody's error: it is thrown outside of it. */
+/** Reports a rejected promise as an uncaught error, because only that reaches the page's `onerror` handler for the worker. */
 function fail(error: unknown): void {
   setTimeout(() => reportError(error));
 }
 
-/** One slice; false after the last. */
-function told<Report>(work: Generator<Report, void>, tell: (report: Report) => void): boolean {
+/** Runs one slice of the work, and passes its report to `send`. Returns false if the work was already finished. */
+function runSlice<Report>(work: Generator<Report, void>, send: (report: Report) => void): boolean {
   const { done, value } = work.next();
   if (done === true) return false;
-  tell(value);
+  send(value);
   return true;
 }
 
-/** Once in each turn of the worker's loop, for as long as it says true. */
+/** Calls `slice` once in each turn of the worker's event loop, until it returns false. */
 function inTurns(slice: () => boolean): void {
   if (slice()) setTimeout(inTurns, 0, slice);
 }

@@ -1,16 +1,18 @@
-/** The work of the worker of proofs, in slices: between two of them it can be asked something else. Real time is handed in. */
+/** The search worker's tasks, divided into slices so that it can receive messages between them. The caller supplies the real clock. */
 import { CountedRun, goalOf, help, type SearchHit, type SearchOptions, type SearchProgress, type SharedSchedules, search } from '#proof';
 import { framesOfActs, type RunOptions } from '#scenario';
 import { DEFAULT_SETUP, type FrameNumber } from '#sim';
 import type { CountJob, CountReport, NumberedOutcome, SearchEffort, SearchJob, SearchReport } from './search-protocol.ts';
 
-/** How long one slice may take, in milliseconds, and EVENTS_A_STEP events more: a report follows each, so a person sees it move. */
+/**
+ * The length of a slice in milliseconds, which one step of the search may overrun. A report follows each slice, so the user sees progress.
+ */
 const SLICE = 80;
 
-/** Frames counted between two looks at the clock. */
+/** The number of frames that are counted between two readings of the clock. */
 const FRAMES = 500;
 
-/** Reports after every slice; the last report is `found` or `nothing`. */
+/** Runs a random search, and yields a report after every slice. The last report is `found` or `nothing`. */
 export function* searchInSlices(job: SearchJob, millis: () => number, helped?: SharedSchedules): Generator<SearchReport> {
   const began = millis();
   const work = search(optionsOf(job), helped);
@@ -20,7 +22,7 @@ export function* searchInSlices(job: SearchJob, millis: () => number, helped?: S
     aside,
     millis: spent,
   });
-  // Making a hit small is no searching: the rate is that until the hit.
+  // The time spent on minimizing is left out, so that the reported rate is that of the search itself.
   let spent = 0;
   let isSearching = true;
   let last: Omit<SearchEffort, 'millis'> = { schedules: 0, events: 0, aside: [] };
@@ -46,7 +48,7 @@ export function* searchInSlices(job: SearchJob, millis: () => number, helped?: S
   }
 }
 
-/** What was made in each slice, until a run hits. */
+/** Runs a helper's schedules, and yields the outcomes of each slice. It ends at the first hit. */
 export function* helpInSlices(job: SearchJob, index: number, of: number, millis: () => number): Generator<readonly NumberedOutcome[]> {
   let made: NumberedOutcome[] = [];
   let sliceEnd = millis() + SLICE;
@@ -76,11 +78,11 @@ function reportOf(progress: SearchProgress, effort: SearchEffort): SearchReport 
   return { type: 'minimising', effort, tried, acts };
 }
 
-/** Counts runs one after another, and goes on where the last one was if it has only grown. */
+/** Counts the rules' decisions in one run after another. If a run only extends the previous one, the count continues from there. */
 export class Counter {
   #run: CountedRun | undefined;
 
-  /** Undefined after every slice but the last. */
+  /** Yields after each slice, and returns the report at the end. */
   *count({ scenario, head }: CountJob, millis: () => number, options: RunOptions = {}): Generator<undefined, CountReport> {
     if (this.#run?.continues(scenario) !== true) this.#run = new CountedRun(scenario, options);
     const run = this.#run;

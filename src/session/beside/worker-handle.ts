@@ -1,11 +1,14 @@
-/** A worker beside the page: asked, heard, and ended when it breaks or falls silent. */
+/** The page's handle on a worker. It sends requests, passes on replies, and terminates the worker if it fails or times out. */
 
 interface WorkerListeners<Reply> {
-  /** True while more is to come, so that silence is a failure. */
+  /** Is called with each reply. It returns true if more replies are expected, which restarts the timeout. */
   readonly heard: (reply: Reply) => boolean;
-  /** There is no answer to come any more; the worker has been ended. */
+  /** Is called once the worker has failed and has been terminated. */
   readonly failed: (detail: string) => void;
-  /** Milliseconds, far more than one reply takes: a worker that a browser kills for want of memory says nothing. Undefined: waits as long as it takes. */
+  /**
+   * The timeout for a reply in milliseconds, or undefined for none. A worker that the browser kills for lack of memory sends no error, so
+   * only a timeout reveals it. The value should be far longer than a reply takes.
+   */
   readonly patience: number | undefined;
 }
 
@@ -15,32 +18,32 @@ export class WorkerHandle<Request, Reply> {
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #isEnded = false;
 
-  /** `start` may throw: where there are no workers, or none for pages like this one, `failed` is told soon. */
-  constructor(start: () => Worker, ears: WorkerListeners<Reply>) {
-    this.#listeners = ears;
+  /** `start` may throw, for example where the page may not have workers. `failed` is then called asynchronously. */
+  constructor(start: () => Worker, listeners: WorkerListeners<Reply>) {
+    this.#listeners = listeners;
     try {
       this.#worker = start();
     } catch (error) {
       setTimeout(() => this.#fail(String(error)), 0);
       return;
     }
-    this.#worker.onmessage = ({ data }: MessageEvent<Reply>) => this.#wait(ears.heard(data));
+    this.#worker.onmessage = ({ data }: MessageEvent<Reply>) => this.#wait(listeners.heard(data));
     this.#worker.onerror = ({ message }) => this.#fail(message ?? '');
     this.#worker.onmessageerror = () => this.#fail('');
   }
 
-  /** `given`: what is in it and no longer here. */
-  ask(request: Request, given: readonly Transferable[] = []): void {
+  /** Sends a request, and starts the timeout for its reply. The objects in `transfer` move to the worker. */
+  ask(request: Request, transfer: readonly Transferable[] = []): void {
     this.#wait(true);
-    this.tell(request, given);
+    this.tell(request, transfer);
   }
 
-  /** What needs no answer. */
-  tell(request: Request, given: readonly Transferable[] = []): void {
-    this.#worker?.postMessage(request, [...given]);
+  /** Sends a message without starting the timeout. */
+  tell(request: Request, transfer: readonly Transferable[] = []): void {
+    this.#worker?.postMessage(request, [...transfer]);
   }
 
-  /** At once, whatever it is doing; then nothing is heard any more. */
+  /** Terminates the worker at once, whatever it is doing. No listener is called afterwards. */
   end(): void {
     this.#isEnded = true;
     clearTimeout(this.#watchdog);
