@@ -1,6 +1,7 @@
 /**
- * One log for many Raft groups: every record is a batch of what groups want saved, in the frames and the crc chain of etcd's log. Nothing is ever cut
- * out of the middle: the oldest file goes when no group needs anything in it, and a group that has been silent for long is copied to the end.
+ * One write-ahead log for all the regions on a node. Each record is a batch of their writes, with the framing and the CRC chain of etcd's
+ * log. Nothing is ever removed from the middle. The oldest segment is deleted once no region needs it, and a region that would keep it for
+ * too long is copied to the end of the log.
  */
 import type { Entry, HardState, RegionRules, Snapshot } from '#raft';
 import { REGION_RULES, RULES } from '#raft';
@@ -16,10 +17,10 @@ import { isNewestMissing, listSegments, noteNewest, segmentName, walPath } from 
 import { type BatchPart, decodeBatch, encodeBatch, type ReplicaRecord } from './shared-batch.ts';
 import type { CreateOptions, WalRules } from './wal.ts';
 
-/** Files that may stand before a silent group is copied out of the oldest. */
+/** A region is copied to the end of the log once the oldest segment that it needs is this many segments behind the newest. */
 const FILES_KEPT = 5;
 
-/** A region that has split off begins as if cut off behind this entry (TiKV's RAFT_INIT_LOG_TERM and _INDEX). */
+/** The index and term of a new region's first snapshot (TiKV's `RAFT_INIT_LOG_INDEX` and `RAFT_INIT_LOG_TERM`). */
 export const FIRST_STATE = { index: 5, term: 5 } as const;
 
 interface SharedLogOptions extends CreateOptions {
@@ -27,11 +28,11 @@ interface SharedLogOptions extends CreateOptions {
   readonly rules?: WalRules & Partial<RegionRules>;
 }
 
-/** What the log holds of one group. */
+/** One region's contents in the log. */
 export interface GroupLog {
   readonly hardState: HardState;
   readonly snapshot: Snapshot | undefined;
-  /** After the snapshot. */
+  /** The entries after the snapshot. */
   readonly entries: readonly Entry[];
   readonly replicaRecord?: ReplicaRecord | undefined;
 }
@@ -40,7 +41,7 @@ const EMPTY_LOG: GroupLog = { hardState: EMPTY_HARD_STATE, snapshot: undefined, 
 
 interface Group extends GroupLog {
   readonly tracker: DurableTracker;
-  /** The number of the oldest segment in which something of it is needed. */
+  /** The sequence number of the oldest segment that the region still needs. */
   readonly since: number;
 }
 
@@ -48,7 +49,7 @@ type SharedLogResult = { readonly ok: true; readonly log: SharedLog } | { readon
 
 export class SharedLog {
   readonly metadata: Uint8Array | undefined;
-  /** Where a torn tail was cut off at the start. */
+  /** The place at which a torn write was cut off when the log was opened, if there was one. */
   readonly cut: { readonly file: string; readonly offset: number } | undefined;
   private readonly disk: Disk;
   private readonly options: SharedLogOptions;
@@ -65,7 +66,7 @@ export class SharedLog {
     this.cut = cut;
   }
 
-  /** Reads all files once; makes the log where there is none. A torn tail is cut off, any other damage is a failure. */
+  /** Reads all segments, or creates the log if there is none. A torn write at the end is cut off, and any other damage is a failure. */
   static open(disk: Disk, options: SharedLogOptions): SharedLogResult {
     if (isNewestMissing(disk)) return { ok: false, failure: failure('newest-segment-missing', 'the newest segment is missing') };
     if (listSegments(disk).length === 0) return { ok: true, log: SharedLog.create(disk, options) };
@@ -112,24 +113,24 @@ export class SharedLog {
     return this.groups.get(region)?.tracker.current() ?? EMPTY_SUMMARY;
   }
 
-  /** Appends what one group wants saved, all in one record: after a crash all of it is there or nothing. A flush makes it durable. */
+  /** Appends one region's writes as a single record, so that a crash keeps all or none of them. They are durable after the next fsync. */
   save(region: number, hardState: HardState | undefined, entries: readonly Entry[], snapshot: Snapshot | undefined): void {
     if (hardState === undefined && entries.length === 0 && snapshot === undefined) return;
     this.append([{ region, hardState, entries, snapshot }]);
     if (this.writer.position >= this.options.segmentBytes) this.cutSegment();
   }
 
-  /** Another member of the group is here from now on. */
+  /** Records that the region has a new replica on this node, whose replica ID is `life`. */
   addReplica(region: number, life: number): void {
     this.append([{ region, hardState: undefined, entries: [], snapshot: undefined, replicaRecord: { life, isGone: false } }]);
   }
 
-  /** All that it had is gone, but for the number by which a late message to it is known. */
+  /** Discards the region's data, and keeps the replica ID `life` as a tombstone, by which late messages to the replica are recognized. */
   removeReplica(region: number, life: number): void {
     this.append([{ region, hardState: undefined, entries: [], snapshot: undefined, replicaRecord: { life, isGone: true } }]);
   }
 
-  /** A snapshot of the group's own log: with all that still follows it, so that nothing older is needed. */
+  /** Saves a snapshot that the replica has taken itself. The later entries are written again with it, so that no older record is needed. */
   saveSnapshot(region: number, snapshot: Snapshot): void {
     const { hardState, entries } = this.of(region);
     const { index } = snapshot.metadata;
@@ -143,8 +144,10 @@ export class SharedLog {
   }
 
   /**
-   * A border moves: the group's own snapshot, and the first state of the region that has split off, in one record. After a crash no key is on both sides
-   * or on neither. What the new one has voted before stays. `life`: of its member here. False: that one has got its state in another way already, or has left.
+   * Saves a split: the region's own snapshot and the new region's first state go into one record, so that after a crash every key is in
+   * exactly one of them. Any vote that the new region's replica has already cast is kept. `life` is that replica's ID.
+   *
+   * Returns false, and saves only the region's own snapshot, if the new region already has a snapshot, a tombstone or a later replica here.
    */
   saveSplit(region: number, snapshot: Snapshot, newRegion: number, data: Uint8Array, life?: number): boolean {
     const { hardState, entries } = this.of(region);
@@ -157,28 +160,28 @@ export class SharedLog {
     const rules = { ...REGION_RULES, ...this.options.rules };
     const first = rules.firstEntry(FIRST_STATE);
     const { term, vote } = rules.stateBefore(before.hardState);
-    const born: BatchPart = {
+    const newPart: BatchPart = {
       region: newRegion,
       hardState: { term: Math.max(term, first.term), vote: term < first.term ? 0 : vote, commit: first.index },
       entries: [],
       snapshot: { data, metadata: { confState, ...first } },
       ...(life === undefined ? {} : { replicaRecord: { life, isGone: false } }),
     };
-    const parts = isNew ? [own, born] : [own];
+    const parts = isNew ? [own, newPart] : [own];
     if (rules.isOneRecord(true)) this.append(parts);
     else for (const part of parts) this.append([part]);
     if (this.writer.position >= this.options.segmentBytes) this.cutSegment();
     return isNew;
   }
 
-  /** Removes the files that no group needs. */
+  /** Removes the segments that no region needs. */
   purge(): void {
     const needed = Math.min(this.sequence, ...[...this.groups.values()].map(({ since }) => since));
     for (const { name, sequence } of listSegments(this.disk)) if (sequence < needed) this.disk.remove(walPath(name));
   }
 
   private append(given: readonly BatchPart[]): void {
-    // So that no older record is needed to know it.
+    // Every part repeats the replica record, so that the segment that first held it can be deleted.
     const parts = given.map((part) => {
       const { replicaRecord } = this.of(part.region);
       return replicaRecord === undefined || part.replicaRecord !== undefined ? part : { ...part, replicaRecord };
@@ -210,17 +213,17 @@ export class SharedLog {
     tracker.saved(hardState, entries.at(-1));
   }
 
-  /** The file ends at its content, and the next one begins; whoever still needs the oldest of too many is copied. */
+  /** Trims the current segment to its contents and begins the next one. Regions that still need a very old segment are copied into it. */
   private cutSegment(): void {
     const { path, position, crc } = this.writer;
     if (this.disk.read(path)?.size !== position) this.disk.truncate(path, position);
     this.sequence += 1;
     const name = segmentName(this.sequence, 0);
     this.writer = SegmentWriter.begin(this.disk, `wal.tmp/${name}`, this.options.segmentBytes, crc, this.metadata);
-    const silent = [...this.groups].filter(([, { since }]) => since <= this.sequence - FILES_KEPT);
-    if (silent.length > 0)
+    const outdated = [...this.groups].filter(([, { since }]) => since <= this.sequence - FILES_KEPT);
+    if (outdated.length > 0)
       this.append(
-        silent.map(([region, { hardState, entries, snapshot, replicaRecord }]) => ({
+        outdated.map(([region, { hardState, entries, snapshot, replicaRecord }]) => ({
           region,
           hardState,
           entries,
@@ -235,7 +238,7 @@ export class SharedLog {
   }
 }
 
-/** A snapshot takes the place of everything before it: what follows it comes in the same record. */
+/** Returns a region's entries after a part. A snapshot replaces all earlier entries, because those that follow it are in the same part. */
 function entriesAfter(before: readonly Entry[], { snapshot, entries }: BatchPart): readonly Entry[] {
   const first = entries[0];
   if (snapshot !== undefined) return entries;

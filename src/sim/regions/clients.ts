@@ -1,6 +1,7 @@
 /**
- * Clients of regions with epochs. Each remembers who has which keys, and since when; whoever refuses it says what is true now, and it asks again. Only where
- * it knows nothing of a key does it ask placement, which here knows what the newest member knows.
+ * The clients of regions with epochs. Each client caches the key ranges and epochs that it has seen. A replica that refuses a request tells
+ * the client what it knows, and the client retries. A client consults the placement driver only for a key that its cache does not cover.
+ * The simulated driver always has the newest description that any replica has.
  */
 import type { ClientOp, RegionInfo } from '#node';
 import type { NodeId } from '#raft';
@@ -8,25 +9,26 @@ import type { VirtualTime } from '../command.ts';
 import type { Frame, Refused } from '../frame.ts';
 import type { ClusterSetup } from '../setup.ts';
 
-/** What one client wants, however often it asks. Clients are called by the node at which they ask first. */
+/** A client's request, across all its retries. A client is identified by the node to which it sends its requests first. */
 export interface RoutedRequest {
   readonly client: NodeId;
   readonly op: ClientOp;
-  /** When it was asked first. */
+  /** The time of the first attempt. */
   readonly since: VirtualTime;
-  /** The leader that it was last told to ask. */
+  /** The leader that the last refusal has named, or 0 if there is none to try. */
   readonly leaderHint?: NodeId;
 }
 
+/** An attempt that is waiting for its reply. */
 interface PendingCall extends RoutedRequest {
   readonly region: number;
   readonly call: number;
 }
 
-/** A wish that was refused and is asked again. */
+/** A request that was refused, and will be retried at `due`. */
 export interface PendingRetry extends RoutedRequest {
   readonly due: VirtualTime;
-  /** Asked next if it is a member there, else the one after it. */
+  /** The node to try. If it has no replica of the region, or cannot reply, the client tries the next node that can. */
   readonly near: NodeId;
   readonly because: Refused;
 }
@@ -35,26 +37,29 @@ export class RegionClients {
   private readonly setup: ClusterSetup;
   private readonly regionCaches = new Map<NodeId, readonly RegionInfo[]>();
   private pending: readonly PendingCall[] = [];
-  /** Ascending by time. */
+  /** The retries in the order of their due times. */
   private retries: readonly PendingRetry[] = [];
 
   constructor(setup: ClusterSetup) {
     this.setup = setup;
   }
 
-  /** The region that the client takes for that of the key. `placement`: all that are; it has every key, unless a disk from outside says otherwise. */
+  /**
+   * Returns the region that the client believes to hold the key. `placement` lists all regions, which cover every key unless a user has
+   * loaded a disk that says otherwise.
+   */
   regionOf({ client, op: { key } }: Pick<RoutedRequest, 'client' | 'op'>, placement: readonly RegionInfo[]): RegionInfo {
     const found = [...(this.regionCaches.get(client) ?? []), ...placement].find((info) => hasKey(info, key));
     return found ?? (placement[0] as RegionInfo);
   }
 
-  /** It asks that region now, and will remember it. */
+  /** Records that the client has sent the request to a region as call number `call`, and caches that region. */
   recordCall({ client, op, since, leaderHint = 0 }: RoutedRequest, info: RegionInfo, call: number): void {
     this.learn(client, [info]);
     this.pending = [...this.pending, { client, op, since, leaderHint, region: info.region, call }];
   }
 
-  /** Who was refused in this frame of that region learns, and will ask again. */
+  /** Collects the calls that have ended in a region's frame, and schedules a retry for each one that was refused. */
   collectReplies(region: number, { calls, time, number: frame }: Frame): void {
     for (const asked of this.pending) {
       const call = asked.region === region ? calls.find((each) => each.call === asked.call) : undefined;
@@ -65,7 +70,10 @@ export class RegionClients {
     }
   }
 
-  /** Where it learns nothing (there is no leader, or the member knows less than the client) it waits for half an election timeout. */
+  /**
+   * Updates the client's cache from a refusal, and schedules the retry. If the client has learned nothing, because there is no leader or
+   * the replica knows less than the client, it waits for half an election timeout.
+   */
   scheduleRetry({ client, op, since, leaderHint = 0 }: RoutedRequest, because: Refused, time: VirtualTime): void {
     const { latency, tick, electionTick } = this.setup;
     const { node, refusal, region } = because;
@@ -73,28 +81,30 @@ export class RegionClients {
     if (refusal.reason === 'epoch-not-match') this.learn(client, refusal.regions);
     if (refusal.reason === 'region-not-found') this.forget(client, region);
     const named = refusal.reason === 'not-leader' ? refusal.leader : 0;
-    // Whom it was told to ask did not answer. Runs from before ask again and again.
-    const isNew = this.setup.hibernate || this.setup.leaderMissing > 0;
-    const leader = isNew && named === leaderHint ? 0 : named;
+    // A hint that names the same leader again is ignored, because that leader has not replied. Runs without either of these options keep
+    // following the hint, so that their links replay unchanged.
+    const checksHints = this.setup.hibernate || this.setup.leaderMissing > 0;
+    const leader = checksHints && named === leaderHint ? 0 : named;
     const known = before?.find((info) => info.region === region);
-    if (isNew && leader !== 0 && known?.members.every(([id]) => id !== leader)) this.forget(client, region);
-    const isWiser = leader !== 0 || this.regionCaches.get(client) !== before;
-    const due = time + (isWiser ? latency : Math.max(latency, (tick * electionTick) >> 1));
+    if (checksHints && leader !== 0 && known?.members.every(([id]) => id !== leader)) this.forget(client, region);
+    const hasLearned = leader !== 0 || this.regionCaches.get(client) !== before;
+    const due = time + (hasLearned ? latency : Math.max(latency, (tick * electionTick) >> 1));
     const near = leader || (refusal.reason === 'epoch-not-match' ? node : node + 1);
     this.retries = [...this.retries, { client, op, since, leaderHint: leader, because, near, due }].sort((a, b) => a.due - b.due);
   }
 
-  /** The next that can be asked, if it is due before `end`; a client gives up in the end. */
-  next(now: VirtualTime, end: VirtualTime | undefined, canAsk: (again: PendingRetry) => boolean): PendingRetry | undefined {
-    for (const again of this.retries) {
-      if (end !== undefined && end <= again.due) return undefined;
-      if (this.isWaiting(again, now) && canAsk(again)) return again;
+  /** Returns the first retry that is due before `end`, has not timed out, and can be sent. */
+  next(now: VirtualTime, end: VirtualTime | undefined, canAsk: (retry: PendingRetry) => boolean): PendingRetry | undefined {
+    for (const retry of this.retries) {
+      if (end !== undefined && end <= retry.due) return undefined;
+      if (this.isWaiting(retry, now) && canAsk(retry)) return retry;
     }
     return undefined;
   }
 
+  /** Removes a retry that is being sent, and those that have timed out. */
   take(taken: PendingRetry, now: VirtualTime): void {
-    this.retries = this.retries.filter((again) => again !== taken && this.isWaiting(again, now));
+    this.retries = this.retries.filter((retry) => retry !== taken && this.isWaiting(retry, now));
   }
 
   private isWaiting({ since, due }: PendingRetry, now: VirtualTime): boolean {

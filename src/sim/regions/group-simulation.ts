@@ -1,4 +1,7 @@
-/** The simulation of one group among many on the same machines: members come to be while it runs, and clients are sent here by other groups. */
+/**
+ * The simulation of one region among many on the same nodes. Replicas are created while it runs, and clients are redirected to it from
+ * other regions. Several methods return an event that the caller runs in place of the result of `next`.
+ */
 
 import type { ClientOp, NodeInput, NodeOutput, RegionMessage } from '#node';
 import { assert, message, type NodeId } from '#raft';
@@ -16,10 +19,10 @@ import { checkFirstLeader } from './monitor-first-leader.ts';
 import { HibernationMonitor } from './monitor-hibernation.ts';
 import { RemovalMonitor } from './monitor-removed.ts';
 
-/** How a client comes to ask. */
+/** The event in which a client sends a request. */
 type RequestEvent = FrameEvent & { readonly type: 'command' | 'retry' };
 
-/** An event of one member. `heard`: what of it its core was given. */
+/** An event of one replica. `coreInput` is the part of `input` that its Raft core was given. */
 interface ReplicaEvent {
   readonly input: NodeInput | undefined;
   readonly output: NodeOutput | undefined;
@@ -28,9 +31,9 @@ interface ReplicaEvent {
 }
 
 export class GroupSimulation extends Simulation {
-  /** What the simulation itself tells of the event that is under way. */
+  /** The facts that the simulation itself adds to the current event. */
   private ownFacts: Frame['facts'] = [];
-  /** The call of that event that no member answers. */
+  /** The number of the current event's call if it went to a node without a replica, and otherwise 0. */
   private callWithoutReplica = 0;
   private readonly hibernationMonitor = this.setup.hibernate ? new HibernationMonitor(this.setup) : undefined;
   private readonly removalMonitor = new RemovalMonitor();
@@ -43,41 +46,47 @@ export class GroupSimulation extends Simulation {
   override settle(event: SimEvent, output: NodeOutput | undefined): Frame {
     const before = nodeOf(this.frame.nodes, event.node);
     const { input } = event;
-    const { ownFacts: told, callWithoutReplica: stranger } = this;
+    const { ownFacts, callWithoutReplica } = this;
     this.ownFacts = [];
     this.callWithoutReplica = 0;
-    if (stranger > 0) this.calls.answer({ call: stranger, result: { ok: false, refused: true, reason: 'region-not-found' } }, event.time);
-    // What the member has not been given says nothing of what it owes.
+    if (callWithoutReplica > 0)
+      this.calls.answer({ call: callWithoutReplica, result: { ok: false, refused: true, reason: 'region-not-found' } }, event.time);
+    // A message that never reached the core counts only as ticks, so that the monitors expect no reaction to it.
     const isIgnored = output?.facts.some(({ type }) => type === 'LetterIgnored' || type === 'MemberLeft' || type === 'FellAsleep');
-    // What passed while it slept was no time for its core.
+    // The core does not count the ticks that passed during hibernation.
     const ticks = before?.member?.isAsleep === true ? 0 : (input?.ticks ?? 0);
-    const heard = input === undefined || ticks === input.ticks ? event : { ...event, input: { ...input, ticks } as NodeInput };
-    const given = isIgnored ? { ...event, input: { type: 'tick', ticks } as const } : heard;
+    const withCountedTicks = input === undefined || ticks === input.ticks ? event : { ...event, input: { ...input, ticks } as NodeInput };
+    const given = isIgnored ? { ...event, input: { type: 'tick', ticks } as const } : withCountedTicks;
     const frame = super.settle(given, output);
     const after = nodeOf(frame.nodes, event.node);
-    const isSize = given.event.type === 'timer' && input?.type === 'admin' && input.op.type === 'split';
-    const more = isSize ? this.tooLarge(frame, input.op.key) : told;
+    const isAutoSplit = given.event.type === 'timer' && input?.type === 'admin' && input.op.type === 'split';
+    const extraFacts = isAutoSplit ? this.tooLarge(frame, input.op.key) : ownFacts;
     const findings =
       after === undefined ? [] : this.regionFindings(before, after, { input, output, coreInput: given.input, time: frame.time });
-    if (findings.length + more.length === 0) return frame;
+    if (findings.length + extraFacts.length === 0) return frame;
     const expected = frame.nodes.some(({ faults }) => faults.beyondModel);
     const broken = findings.map((finding) => ({ ...finding, frame: frame.number, expected }));
-    this.frame = changeFrame(frame, { facts: [...more, ...frame.facts], violations: [...frame.violations, ...broken] });
+    this.frame = changeFrame(frame, { facts: [...extraFacts, ...frame.facts], violations: [...frame.violations, ...broken] });
     return this.frame;
   }
 
-  /** What one group alone cannot break. */
+  /** Checks the properties that apply only to runs with many regions. */
   private regionFindings(
     before: NodeView | undefined,
     after: NodeView,
-    { input, output, coreInput: heard, time }: ReplicaEvent,
+    { input, output, coreInput, time }: ReplicaEvent,
   ): readonly Finding[] {
     const watch = this.shared?.watch;
     if (watch === undefined) return [];
-    const sleepless = this.hibernationMonitor?.check(before, after, heard, time) ?? [];
+    const hibernationFindings = this.hibernationMonitor?.check(before, after, coreInput, time) ?? [];
     const isFirst = this.shared?.isUnborn === true && this.setup.firstTimeouts[after.id - 1] === 1;
-    const late = isFirst ? checkFirstLeader(after, heard) : [];
-    return [...watch(before, after), ...sleepless, ...this.removalMonitor.check(before, after, input, output), ...late];
+    const firstLeaderFindings = isFirst ? checkFirstLeader(after, coreInput) : [];
+    return [
+      ...watch(before, after),
+      ...hibernationFindings,
+      ...this.removalMonitor.check(before, after, input, output),
+      ...firstLeaderFindings,
+    ];
   }
 
   private tooLarge({ nodes }: Frame, key: string): Frame['facts'] {
@@ -85,27 +94,27 @@ export class GroupSimulation extends Simulation {
     return [{ type: 'RegionTooLarge', keys, most: this.setup.regionKeys, key }];
   }
 
-  /** A first message to who is no member yet finds one a moment later (TiKV's `maybe_create_peer`). */
+  /** Creates a replica when a first message arrives for it, and delivers the message in the next event (TiKV's `maybe_create_peer`). */
   protected override queuedEvent(item: QueueItem): SimEvent {
     const { node, due, time } = item;
     if (due.type !== 'deliver' || this.machine(node).view.health === 'up') return super.queuedEvent(item);
     this.queue.pushOverdue(time, node, due);
-    const letter: RegionMessage | undefined = this.network.find(due.message)?.message;
-    const born = this.startReplica(node, Math.max(time, this.frame.time));
-    return { ...born, input: { ...born.input, life: letter?.envelope?.to ?? 0 } };
+    const firstMessage: RegionMessage | undefined = this.network.find(due.message)?.message;
+    const start = this.startReplica(node, Math.max(time, this.frame.time));
+    return { ...start, input: { ...start.input, life: firstMessage?.envelope?.to ?? 0 } };
   }
 
   protected override isMember(node: NodeId): boolean {
     return this.setup.epochs ? isThere(this.machine(node).view, this.setup) : super.isMember(node);
   }
 
-  /** In the place of `next`: a split has made a member there. One that has only voted so far is started anew. */
+  /** Returns the event that starts a new replica on the node. A replica that has only voted so far is replaced by a new process. */
   startReplica(node: NodeId, time: VirtualTime): SimEvent & { readonly input: NodeInput & { readonly type: 'start' } } {
     this.machine(node).renew();
     return { time, node, input: this.startInput(node), event: { type: 'boot', node } };
   }
 
-  /** The world that it comes into: what people have done to links and machines so far. */
+  /** Copies the faults that users have given to links and nodes so far, so that they apply to a new region or replica too. */
   inheritFaults({ nodes, links }: Pick<Frame, 'nodes' | 'links'>, time: VirtualTime): void {
     assert(this.network instanceof RegionNetwork, 'a region shares its connections');
     this.network.takeLinks(links);
@@ -116,7 +125,7 @@ export class GroupSimulation extends Simulation {
     }
   }
 
-  /** In the place of `next`: a client asks a node that has no member of this region, and hears that. */
+  /** Returns the event in which a client's request reaches a node without a replica of this region, and is refused. */
   requestWithoutReplica(node: NodeId, op: ClientOp, version: number, event: RequestEvent, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const { call } = this.ask(node, op, time, version).request;
@@ -124,24 +133,24 @@ export class GroupSimulation extends Simulation {
     return { time, node, input: undefined, event: event.type === 'retry' ? { ...event, call } : event };
   }
 
-  /** In the place of `next`: placement tells a member that has long had no leader that it is none any more. */
+  /** Returns the event in which the placement driver tells a replica that has long had no leader that it was removed. */
   notifyRemoval(node: NodeId, life: number, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const envelope = { epoch: undefined, from: 0, to: life, isFarewell: true } as const;
-    const farewell: RegionMessage = { ...message('MsgVoteResp', { from: node, to: node, reject: true }), envelope };
-    const input = { type: 'message', ticks: this.machine(node).takeTicks(time), message: farewell } as const;
+    const notice: RegionMessage = { ...message('MsgVoteResp', { from: node, to: node, reject: true }), envelope };
+    const input = { type: 'message', ticks: this.machine(node).takeTicks(time), message: notice } as const;
     this.ownFacts = [{ type: 'PlacementAsked' }];
     return { time, node, input, event: { type: 'timer', node } };
   }
 
-  /** In the place of `next`: the node has not heard from that other one since that frame, and tells its member, which sleeps. */
+  /** Returns the event in which a node tells its hibernating replica that it has not heard from `peer` since frame `since`. */
   reportSilent(node: NodeId, peer: NodeId, since: FrameNumber, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const input = { type: 'admin', ticks: this.machine(node).takeTicks(time), op: { type: 'report-unreachable', peer } } as const;
     return { time, node, input, event: { type: 'feedback', node, peer, ok: false, lost: since } };
   }
 
-  /** In the place of `next`: a client that was refused elsewhere asks here, at a node that runs. */
+  /** Returns the event in which a client retries a refused request in this region. The node must be running. */
   retryRequest(node: NodeId, op: ClientOp, version: number, because: Refused, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const input = this.ask(node, op, time, version);

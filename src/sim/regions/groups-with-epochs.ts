@@ -1,4 +1,6 @@
-/** Regions as in TiKV: what is known of a region has an epoch, and a client that knows an old one is corrected and asks again. */
+/**
+ * Simulates regions as TiKV has them. Each description of a region has an epoch, and a client with a stale one is corrected and retries.
+ */
 import type { NodeOutput, RegionInfo, RegionMessage } from '#node';
 import type { NodeId } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
@@ -13,7 +15,7 @@ import { type Group, ManyGroups, type Plan, type Turn } from './groups.ts';
 import { hasGap, KeyRangeMonitor } from './monitor-key-ranges.ts';
 import { OrphanedReplicas } from './orphaned-replicas.ts';
 
-/** Who asks which region in the event that is under way. */
+/** The request that is sent in the current event, and the region that it is sent to. */
 interface ActiveRequest {
   readonly request: RoutedRequest;
   readonly info: RegionInfo;
@@ -23,13 +25,13 @@ export class GroupsWithEpochs extends ManyGroups {
   private readonly clients: RegionClients;
   private readonly orphans: OrphanedReplicas;
   private activeRequest: ActiveRequest | undefined;
-  /** When a region has last split itself. */
+  /** The time of each region's last automatic split. */
   private readonly splitAt = new Map<number, VirtualTime>();
-  /** What placement knows, by the list that it was read from. */
+  /** A cache of the regions that the placement driver knows, with the frame's `keys` from which it was computed. */
   private described: { readonly keys: Frame['keys']; readonly infos: readonly RegionInfo[] } | undefined;
-  /** A member has started or has another description, and nobody has asked yet whether each key still has a region. */
+  /** True if a replica has started or changed its description since the last check that every key has a region. */
   private needsGapCheck = false;
-  /** A member leaves in the event that is settled. */
+  /** True if a replica is removed in the event that is being settled. */
   private isLeaving = false;
 
   constructor(setup: ClusterSetup, seed: number, options?: SimulationOptions) {
@@ -39,13 +41,14 @@ export class GroupsWithEpochs extends ManyGroups {
   }
 
   override settle(event: SimEvent, output: NodeOutput | undefined): Frame {
-    const { activeRequest: asking } = this;
+    const { activeRequest } = this;
     this.activeRequest = undefined;
     this.isLeaving = output?.groups?.some((group) => group.output.node.member?.isGone) === true;
     const frame = super.settle(event, output);
     const isAsked = event.event.type !== 'command' || event.event.note === undefined;
-    const call = asking && frame.regions?.[asking.info.region - 1]?.calls.at(-1)?.call;
-    if (asking !== undefined && isAsked && call !== undefined) this.clients.recordCall(asking.request, asking.info, call);
+    const call = activeRequest && frame.regions?.[activeRequest.info.region - 1]?.calls.at(-1)?.call;
+    if (activeRequest !== undefined && isAsked && call !== undefined)
+      this.clients.recordCall(activeRequest.request, activeRequest.info, call);
     let region = 0;
     for (const own of frame.regions ?? []) {
       region += 1;
@@ -60,9 +63,9 @@ export class GroupsWithEpochs extends ManyGroups {
     const borders = new KeyRangeMonitor();
     const watch: Shared['watch'] = (before, after) => {
       const found = borders.check(before, after, after.member === before?.member ? NO_OTHER_REGIONS : this.infosOn(after.id));
-      const isBare = this.checkForGap(after);
+      const isUncovered = this.checkForGap(after);
       this.needsGapCheck ||= after.incarnation !== before?.incarnation || after.member?.info !== before.member?.info;
-      return isBare ? [...found, { property: 'one-owner', nodes: [after.id], term: after.term, index: after.applied }] : found;
+      return isUncovered ? [...found, { property: 'one-owner', nodes: [after.id], term: after.term, index: after.applied }] : found;
     };
     return {
       begins: ({ id, view }, message) => createsReplica(message, view) && this.isNodeRunning(id),
@@ -70,7 +73,10 @@ export class GroupsWithEpochs extends ManyGroups {
     };
   }
 
-  /** Some keys are in no region. Asked once after a start or a new description, when all members have had their turn. */
+  /**
+   * Returns true if some keys belong to no region. It checks once after a replica has started or changed its description, but waits until
+   * the replicas that a split has created have started.
+   */
   private checkForGap(after: NodeView): boolean {
     if (!this.needsGapCheck || this.hasPendingStarts || this.placement.length < this.setup.regions.length) return false;
     this.needsGapCheck = false;
@@ -78,7 +84,7 @@ export class GroupsWithEpochs extends ManyGroups {
     return views.every(({ faults }) => !faults.lost && !faults.damaged) && hasGap(views.flatMap(({ member }) => member?.info ?? []));
   }
 
-  /** What the members on that node say of their regions. */
+  /** Returns the regions of the node's running replicas, as those replicas describe them. */
   private infosOn(node: NodeId): readonly RegionInfo[] {
     return this.groups.flatMap((group) => {
       const { health, member } = this.viewIn(group, node) ?? {};
@@ -86,7 +92,7 @@ export class GroupsWithEpochs extends ManyGroups {
     });
   }
 
-  /** A machine without any member runs, too. */
+  /** Returns true if all the node's replicas are up and not paused. A node without any replica counts as running. */
   protected isNodeRunning(node: NodeId): boolean {
     return this.groups.every((group) => {
       const { health, paused } = this.viewIn(group, node) ?? {};
@@ -103,24 +109,24 @@ export class GroupsWithEpochs extends ManyGroups {
     return view !== undefined && isThere(view, group.setup) && (view.incarnation > 0 || group.region <= this.setup.regions.length);
   }
 
-  /** The members of the new region will send for it. */
+  /** A node that has missed a split starts no replica by itself. The first message from the new region creates one. */
   protected override needsReplica(): boolean {
     return false;
   }
 
-  /** One that leaves stops no disk: the others go on writing. */
+  /** The removal of a replica does not stop the shared disk, because the node's other replicas go on writing. */
   protected override disk(node: NodeId): DiskClock {
     const disk = super.disk(node);
     return { flush: (now, length) => disk.flush(now, length), stop: (now) => this.isLeaving || disk.stop(now) };
   }
 
-  /** The newest member's description of a region is the true one. */
+  /** Also updates a region's entry in the routing table whenever one of its replicas has a newer description. */
   protected override trackSplits(before: readonly Keys[], node: NodeId, frame: Frame): readonly Keys[] {
     const { info } = nodeOf(frame.nodes, node)?.member ?? {};
     const own = before.find(({ region }) => region === info?.region)?.info;
     const keys = super.trackSplits(before, node, frame);
     if (info === undefined || (own !== undefined && !isOlder(own, info))) return keys;
-    // What has just split off begins with the same members.
+    // A region that has just been split off begins with the same members and epoch.
     return keys.map((each) => {
       if (each.region === info.region) return { ...each, from: info.from, on: info.members.map(([id]) => id), info };
       return each.info === undefined && own !== undefined
@@ -137,7 +143,7 @@ export class GroupsWithEpochs extends ManyGroups {
 
   protected override requestTurn(command: Command & { type: 'request' }, time: VirtualTime): Turn {
     const { node, op } = command;
-    // Before any member runs.
+    // Until every initial region has started a replica, there are no descriptions to route by.
     if (this.placement.length < this.setup.regions.length) return super.requestTurn(command, time);
     const request = { client: node, op, since: time };
     const info = this.clients.regionOf(request, this.placement);
@@ -151,7 +157,10 @@ export class GroupsWithEpochs extends ManyGroups {
     return this.turnOf(group, { type: 'request', node: asked, op, version: info.epoch.keys }, time);
   }
 
-  /** The first region that has too many keys, with nothing under way, and when its leader splits it: not again before an election timeout is over. */
+  /**
+   * Returns the first region whose leader should split it before `next`, with the command and its time. The region must have too many keys
+   * and no unapplied entries, and its automatic splits are at least an election timeout apart.
+   */
   private tooLarge(
     next: Upcoming | undefined,
   ): { readonly group: Group; readonly command: Command & { type: 'split' }; readonly time: VirtualTime } | undefined {
@@ -168,7 +177,7 @@ export class GroupsWithEpochs extends ManyGroups {
     return undefined;
   }
 
-  /** The node runs and has no member of that region; in runs from before it says nothing. */
+  /** Returns true if the node is running and has no replica of the region. Unless `leaderMissing` is set, such a node does not reply. */
   private runsWithoutReplica(group: Group, node: NodeId): boolean {
     return (
       this.setup.leaderMissing > 0 && this.viewIn(group, node) !== undefined && !this.hasReplica(group, node) && this.isNodeRunning(node)
@@ -179,6 +188,7 @@ export class GroupsWithEpochs extends ManyGroups {
     return this.removalNoticeBefore(this.autoSplitBefore(this.retryBefore(super.plan())));
   }
 
+  /** This method and the next two each return their own event if it is due before `next`, and otherwise `next`. */
   private removalNoticeBefore(next: Plan | undefined): Plan | undefined {
     const lost = this.orphans.next(this.frame, next?.upcoming);
     if (lost === undefined) return next;
@@ -204,44 +214,47 @@ export class GroupsWithEpochs extends ManyGroups {
   }
 
   private retryBefore(next: Plan | undefined): Plan | undefined {
-    const again = this.clients.next(this.frame.time, next?.upcoming.time, (each) => this.addressOf(each).node !== undefined);
-    if (again === undefined) return next;
-    const { info, node = 0 } = this.addressOf(again);
-    const time = Math.max(again.due, this.frame.time);
-    return { upcoming: { region: info.region, type: 'retry', node, time }, turns: () => [this.retryTurn(again, info, node, time)] };
+    const retry = this.clients.next(this.frame.time, next?.upcoming.time, (each) => this.addressOf(each).node !== undefined);
+    if (retry === undefined) return next;
+    const { info, node = 0 } = this.addressOf(retry);
+    const time = Math.max(retry.due, this.frame.time);
+    return { upcoming: { region: info.region, type: 'retry', node, time }, turns: () => [this.retryTurn(retry, info, node, time)] };
   }
 
-  private retryTurn(again: PendingRetry, info: RegionInfo, node: NodeId, time: VirtualTime): Turn {
+  private retryTurn(retry: PendingRetry, info: RegionInfo, node: NodeId, time: VirtualTime): Turn {
     const group = this.groups[info.region - 1] as Group;
-    this.clients.take(again, time);
-    this.activeRequest = { request: again, info };
-    const { op, because } = again;
+    this.clients.take(retry, time);
+    this.activeRequest = { request: retry, info };
+    const { op, because } = retry;
     const event = this.runsWithoutReplica(group, node)
       ? group.simulation.requestWithoutReplica(node, op, info.epoch.keys, { type: 'retry', node, call: 0, because }, time)
       : group.simulation.retryRequest(node, op, info.epoch.keys, because, time);
     return { group, event };
   }
 
-  /** Of a region that nobody answers for the node is undefined. */
-  private addressOf(again: PendingRetry): { readonly info: RegionInfo; readonly node: NodeId | undefined } {
-    const info = this.clients.regionOf(again, this.placement);
+  /** Returns the region and the node for a retry. The node is undefined if none of the region's nodes can reply. */
+  private addressOf(retry: PendingRetry): { readonly info: RegionInfo; readonly node: NodeId | undefined } {
+    const info = this.clients.regionOf(retry, this.placement);
     const { nodes = [] } = this.frame.regions?.[info.region - 1] ?? {};
     const group = this.groups[info.region - 1] as Group;
     const answers = (id: NodeId) =>
       (nodes[id - 1]?.health === 'up' && nodes[id - 1]?.paused === false) || this.runsWithoutReplica(group, id);
-    return { info, node: nearest(info, again.near, answers) };
+    return { info, node: nearest(info, retry.near, answers) };
   }
 }
 
 const NO_OTHER_REGIONS: readonly RegionInfo[] = [];
 
-/** That node if it is a member, else the next one that is. */
+/** Returns the first of the region's nodes from `near` on that satisfies `fits`, and wraps around if there is none. */
 function nearest({ members }: RegionInfo, near: NodeId, fits: (id: NodeId) => boolean): NodeId | undefined {
   const ids = members.map(([id]) => id).filter(fits);
   return ids.find((id) => id >= near) ?? ids[0];
 }
 
-/** Votes are asked of who is to be a member, and a leader greets a new one; what else comes before those is lost. */
+/**
+ * Returns true if a message creates the replica that it is addressed to. Only a request for a vote or a leader's first heartbeat does, and
+ * only if the node has no replica, or a tombstone with a lower ID.
+ */
 function createsReplica({ type, commit, envelope }: RegionMessage, { member }: NodeView): boolean {
   if (type !== 'MsgVote' && type !== 'MsgPreVote' && (type !== 'MsgHeartbeat' || commit > 0)) return false;
   return member === undefined || (member.isGone && (envelope?.to ?? 0) > member.life);

@@ -1,6 +1,6 @@
 /**
- * Many Raft groups on the same machines: a simulation for each, that shares disks, connections and time with the others. One frame is one turn of
- * one group; only what happens to a whole machine, or to the network, is a turn of all that it concerns.
+ * Simulates many regions on the same nodes. Each region has its own simulation, which shares the disks, the connections and the time with
+ * the others. A frame is usually one region's turn. An event of a whole node or of the network is a turn of every region that it affects.
  */
 import type { GroupInput, NodeConfig, NodeInput, NodeOutput } from '#node';
 import type { NodeId } from '#raft';
@@ -20,28 +20,30 @@ import { seenFrom } from './region-frame.ts';
 import { SharedDisk, SharedPipes } from './shared.ts';
 
 export interface Group {
-  /** Counts from 1. */
+  /** The region's ID, counted from 1. */
   readonly region: number;
   readonly setup: ClusterSetup;
   readonly simulation: GroupSimulation;
-  /** What it would do next; undefined in a quiet group. */
+  /** The region's next event, or undefined if it has none. */
   upcoming: Upcoming | undefined;
 }
 
+/** A replica that a split has created, and that has not started yet. */
 interface PendingStart {
   readonly group: Group;
   readonly node: NodeId;
 }
 
+/** One region's part in a frame. */
 export interface Turn {
   readonly group: Group;
   readonly event: SimEvent;
 }
 
-/** What the run does next if nobody intervenes. */
+/** The next event of the run, unless a command comes first. */
 export interface Plan {
   readonly upcoming: Upcoming;
-  /** Takes it. Asked once, and before anything else happens. None: no region has a turn. */
+  /** Takes the event, and returns the regions' turns, of which there may be none. Call it at most once, before anything else happens. */
   readonly turns: () => readonly Turn[];
 }
 
@@ -57,9 +59,9 @@ export class ManyGroups implements World {
   private readonly acts: { readonly command: Command; readonly at: VirtualTime }[] = [];
   protected frame: Frame;
   private readonly pendingStarts: PendingStart[] = [];
-  /** Those whose event the machine is asked about now. */
+  /** The turns of the event that `next` has returned last. */
   private turns: readonly Turn[] = [];
-  /** Made once for each frame. */
+  /** A cache of the plan, which is computed once for each frame. */
   private planned: { readonly frame: Frame; readonly plan: Plan | undefined } | undefined;
 
   constructor(setup: ClusterSetup, seed: number, options: SimulationOptions = {}) {
@@ -82,7 +84,7 @@ export class ManyGroups implements World {
     this.frame = this.origin;
   }
 
-  /** What else the groups have to do with each other. */
+  /** Returns the callbacks that need to see all regions. Regions without epochs have none. */
   protected crossRegionHooks(_options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
     return {};
   }
@@ -112,7 +114,7 @@ export class ManyGroups implements World {
     const [first] = this.turns;
     if (first === undefined) return plan && elsewhere(plan.upcoming.time);
     const groups: GroupInput[] = [];
-    // Where a region has no process on a node that runs, a restart is only for that one.
+    // Only the turns that have an input reach the node. For example, restarting a running node affects only its replicas that are down.
     let node = first.event.node;
     for (const { group, event } of this.turns) {
       if (event.input === undefined) continue;
@@ -136,7 +138,7 @@ export class ManyGroups implements World {
       const answer = output?.groups?.find(({ region }) => region === turn.group.region);
       settle(turn, turn.event.input && answer?.output);
     }
-    // A group that stops itself takes the process with it, and so all the others.
+    // A replica that fails stops the node's process, so the output also covers regions that had no turn.
     for (const { region, output: answer } of output?.groups ?? []) {
       if (this.turns.some(({ group }) => group.region === region)) continue;
       const group = this.groups[region - 1] as Group;
@@ -153,15 +155,18 @@ export class ManyGroups implements World {
     return this.frame;
   }
 
-  /** Where a split is applied its region gets a member; the first of them moves the border for clients. */
+  /**
+   * Schedules the start of a replica for each split that the node has applied, and returns the routing table. The first node to apply a
+   * split adds the new region to that table.
+   */
   protected trackSplits(before: readonly Keys[], node: NodeId, { facts }: Frame): readonly Keys[] {
     let keys = before;
     for (const fact of facts) {
       const group = fact.type === 'SplitOff' ? this.groups[fact.region - 1] : undefined;
       if (fact.type !== 'SplitOff' || group === undefined) continue;
       const { region, setup } = group;
-      const isWaited = this.pendingStarts.some((birth) => birth.group === group && birth.node === node);
-      if ((fact.isNew || this.needsReplica(group, node)) && !isWaited) this.pendingStarts.push({ group, node });
+      const isPending = this.pendingStarts.some((start) => start.group === group && start.node === node);
+      if ((fact.isNew || this.needsReplica(group, node)) && !isPending) this.pendingStarts.push({ group, node });
       if (keys.some((each) => each.region === region)) continue;
       const { on = [] } = setup.regions[0] ?? {};
       keys = [...keys, { region, from: fact.key, on }].sort((a, b) => (a.from < b.from ? -1 : 1));
@@ -169,7 +174,7 @@ export class ManyGroups implements World {
     return keys;
   }
 
-  /** It has got a snapshot instead of the split, so the new region has no member there yet. */
+  /** Returns true if a node that has learned of a split from a snapshot must still start its replica of the new region. */
   protected needsReplica(group: Group, node: NodeId): boolean {
     return !this.runs(group, node);
   }
@@ -182,12 +187,15 @@ export class ManyGroups implements World {
     return this.pendingStarts.length > 0;
   }
 
-  /** A member that a split has made, on a node that runs. */
+  /** Returns the first pending start whose node is running. */
   private nextStart(): PendingStart | undefined {
     return this.pendingStarts.find(({ node }) => this.groups.some((group) => this.runs(group, node)));
   }
 
-  /** Its members come where the split is applied, the one beside the old leader with the shortest timeout. */
+  /**
+   * Creates the region that a split will produce, and returns its ID. Its replicas start as their nodes apply the split. The one on the
+   * node of the parent's leader gets the shortest election timeout.
+   */
   private createRegion(from: string, parent: Group, time: VirtualTime): number {
     const region = this.groups.length + 1;
     const own = this.frame.regions?.[parent.region - 1] ?? this.frame;
@@ -207,7 +215,7 @@ export class ManyGroups implements World {
     return disk;
   }
 
-  /** Not before the last frame, and not beyond what is due next. */
+  /** Returns the time for a command, which is neither before the last frame nor after the next event. */
   private timeOf(at: VirtualTime): VirtualTime {
     return Math.max(this.frame.time, Math.min(at, this.due?.upcoming.time ?? at));
   }
@@ -222,7 +230,7 @@ export class ManyGroups implements World {
     return group?.upcoming && { upcoming: group.upcoming, turns: () => this.turnsWith(group) };
   }
 
-  /** The group that has its turn next: of those at the same moment the one with the smallest number. */
+  /** Returns the region whose event is next. A tie goes to the lowest region ID, except that nodes boot in the order of their IDs. */
   private soonest(): Group | undefined {
     return this.groups.reduce<Group | undefined>((best, group) => {
       if (group.upcoming === undefined) return best;
@@ -231,13 +239,13 @@ export class ManyGroups implements World {
   }
 
   private planOfStart(): Plan | undefined {
-    const birth = this.nextStart();
-    if (birth === undefined) return undefined;
-    const { group, node } = birth;
+    const start = this.nextStart();
+    if (start === undefined) return undefined;
+    const { group, node } = start;
     const { time } = this.frame;
     const turns = () => {
-      this.pendingStarts.splice(this.pendingStarts.indexOf(birth), 1);
-      // What people have done to the node meanwhile.
+      this.pendingStarts.splice(this.pendingStarts.indexOf(start), 1);
+      // The new replica inherits the faults that users have given to its node since the region was created.
       const there = this.groups.find((each) => this.runs(each, node));
       const { nodes = [] } = this.frame.regions?.[(there?.region ?? 1) - 1] ?? {};
       group.simulation.inheritFaults({ nodes: nodes.filter(({ id }) => id === node), links: [] }, time);
@@ -246,7 +254,7 @@ export class ManyGroups implements World {
     return { upcoming: { region: group.region, type: 'boot', node, time }, turns };
   }
 
-  /** A machine boots with all its members at once. */
+  /** Takes the next event of a region. If that boots a node, all the node's replicas that are due boot with it. */
   private turnsWith(first: Group): readonly Turn[] {
     const { type, node, time } = first.upcoming as Upcoming;
     const isSame = ({ upcoming }: Group) => upcoming?.type === 'boot' && upcoming.node === node && upcoming.time === time;
@@ -263,15 +271,15 @@ export class ManyGroups implements World {
     if (command.type === 'split') return [this.splitTurn(command, one, time)];
     if (hasScope(command, 'region') || hasScope(command, 'message')) return [this.turnOf(one, plain as Command, time)];
     const members = 'node' in command ? this.groups.filter((group) => this.hasReplica(group, command.node)) : this.groups;
-    // The next flush that the machine waits for fails, and stops it: it is one group's.
+    // One failed fsync stops the whole node, so only one region gets this command.
     const concerned = command.type === 'fail-flush' ? members.slice(0, 1) : members;
     return (concerned.length === 0 ? [one] : concerned).map((group) => this.turnOf(group, plain as Command, time));
   }
 
-  /** It has had a member there, or was founded with one. */
+  /** Returns true if the node has started a replica of the region, or was set up with one. */
   protected hasReplica({ region, setup }: Group, node: NodeId): boolean {
-    const isBorn = (this.frame.regions?.[region - 1]?.nodes[node - 1]?.incarnation ?? 0) > 0;
-    return isMember(setup, node) && (isBorn || region <= this.setup.regions.length);
+    const hasStarted = (this.frame.regions?.[region - 1]?.nodes[node - 1]?.incarnation ?? 0) > 0;
+    return isMember(setup, node) && (hasStarted || region <= this.setup.regions.length);
   }
 
   protected splitTurn({ node, key }: Command & { type: 'split' }, one: Group, time: VirtualTime): Turn {
@@ -282,7 +290,7 @@ export class ManyGroups implements World {
     return this.turnOf(one, { type: 'split', node, key, into }, time);
   }
 
-  /** The client knows who has the key: it asks there, or the next machine that keeps that region. */
+  /** Routes a request to the region that holds its key. It goes to the given node if that has a replica, and else to the next that does. */
   protected requestTurn({ node, op }: Command & { type: 'request' }, time: VirtualTime): Turn {
     const group = this.groups[regionOfKey(this.frame.keys ?? [], op.key) - 1] as Group;
     const { on = [] } = group.setup.regions[0] ?? {};
@@ -302,7 +310,7 @@ function updateUpcoming(group: Group): void {
   group.upcoming = next && { region, type: next.type, node: next.node, time: next.time };
 }
 
-/** Whoever keeps the machine must see that its process begins or ends; all else is for the groups. */
+/** Combines the regions' inputs into one. A start or a crash keeps its type, because the node's host must see its process begin or end. */
 function inputOf(groups: readonly GroupInput[]): NodeInput | undefined {
   const input = groups[0]?.input;
   if (input === undefined) return undefined;
@@ -313,7 +321,7 @@ function elsewhere(time: VirtualTime): SimEvent {
   return { time, node: 0, input: undefined, event: { type: 'elsewhere', node: 0, region: 0, on: 0 } };
 }
 
-/** Each group has chance of its own. */
+/** Returns the seed of a region, so that each region has its own random numbers. */
 export function seedOfRegion(seed: number, region: number): number {
   return streamSeed(seed, STREAM.region, region, 0);
 }

@@ -1,31 +1,33 @@
 /**
- * Nodes that support each other, for all their regions at once (CockroachDB's store liveness): each asks each other one in even rounds, and who gets the
- * request supports the sender for three rounds. A node that starts again has a new epoch, and what was granted to the old one has ended. Support wakes
- * regions and nothing more: no leader reads by it, so unlike CockroachDB's it need not be on disk.
+ * Liveness between nodes, which serves all their regions at once, as CockroachDB's store liveness does. In regular rounds, each node sends
+ * a request to every other node, which then supports the sender for three rounds. A restarted node has a new epoch, and loses the support
+ * of its old one.
+ *
+ * Support is used only to wake regions. No leader relies on it for reads, so unlike in CockroachDB it need not be stored on disk.
  */
 import type { NodeId } from '#raft';
 import { pairKey } from '../pair-key.ts';
 
-/** Rounds that support lasts. */
+/** The number of rounds for which support lasts. */
 const SUPPORT_ROUNDS = 3;
 
-/** What can be seen of it in a frame. */
+/** The state of support that a frame shows. */
 export interface SupportView {
-  /** Who sent each message of the last round, requests and answers. */
+  /** The sender of each request and each reply in the last round. */
   readonly sent: readonly NodeId[];
-  /** Nodes that run and support another one no more, with that one; ascending. */
+  /** The pairs in which the running node `by` does not support the node `of`, in ascending order. */
   readonly ended: readonly (readonly [by: NodeId, of: NodeId])[];
 }
 
 interface Support {
   readonly epoch: number;
-  /** The last round in which the request arrived, */
+  /** The last round in which the request reached the supporter. */
   granted: number;
-  /** and the answer. */
+  /** The last round in which the reply reached the supported node. */
   known: number;
 }
 
-/** A node that takes part in a round; `epoch` is another one after each start. */
+/** A node that takes part in a round. Its `epoch` changes with each start. */
 interface LiveNode {
   readonly id: NodeId;
   readonly epoch: number;
@@ -33,10 +35,13 @@ interface LiveNode {
 
 export class Liveness {
   private round = 0;
-  /** By who supports whom. */
+  /** The support between each pair of nodes, with the supporter first in the key. */
   private readonly supports = new Map<number, Support>();
 
-  /** `living`: who runs, ascending; `all`: how many nodes there are; `arrives`: what the link does to a message now. O(n²). */
+  /**
+   * Runs one round, in O(n²). `living` lists the running nodes in ascending order, and `all` is the total number of nodes. `arrives` tells
+   * whether a link delivers a message now.
+   */
   runRound(living: readonly LiveNode[], all: number, arrives: (from: NodeId, to: NodeId) => boolean): SupportView {
     this.round += 1;
     const sent: NodeId[] = [];
@@ -63,12 +68,12 @@ export class Liveness {
     this.supports.set(key, { epoch, granted: round, known: isKnown ? round : (before?.known ?? -SUPPORT_ROUNDS) });
   }
 
-  /** `by` supports `of`. */
+  /** Returns true if `by` supports `of`. */
   isGranted(by: NodeId, of: NodeId): boolean {
     return this.round - (this.supports.get(pairKey(by, of))?.granted ?? -SUPPORT_ROUNDS) < SUPPORT_ROUNDS;
   }
 
-  /** `of` knows that `by` supports it. */
+  /** Returns true if `of` knows that `by` supports it. */
   isKnown(by: NodeId, of: NodeId): boolean {
     return this.round - (this.supports.get(pairKey(by, of))?.known ?? -SUPPORT_ROUNDS) < SUPPORT_ROUNDS;
   }

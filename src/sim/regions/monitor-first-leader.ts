@@ -1,14 +1,16 @@
-/** A region that has split off has a leader in one round trip: its member beside the old leader campaigns at its first tick. O(1). */
+/**
+ * Checks that a new region elects a leader quickly: its replica on the node of the parent's leader must campaign at its first tick. O(1).
+ */
 import type { NodeInput } from '#node';
 import type { NodeView } from '../frame.ts';
 import type { Finding } from '../monitors/monitor.ts';
 
-/** Of what a region that has split off begins with. */
+/** The term in which a region begins after a split. */
 const FIRST_TERM = 5;
 
 const NO_FINDINGS: readonly Finding[] = [];
 
-/** That member after one of its events. */
+/** Checks the replica that should campaign first, after one of its events. */
 export function checkFirstLeader(
   { id, incarnation, term, state, lead, applied }: NodeView,
   input: NodeInput | undefined,

@@ -1,4 +1,7 @@
-/** A leader may sleep only when all members that it has lately heard from have all of its log, and they are a quorum. O(members) when one falls asleep. */
+/**
+ * Checks that a leader hibernates only if a quorum has its whole log, and so does every replica that it has recently heard from. The check
+ * takes O(replicas), and runs only when a leader begins to hibernate.
+ */
 import type { NodeInput } from '#node';
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../command.ts';
@@ -13,14 +16,14 @@ const NO_FINDINGS: readonly Finding[] = [];
 
 export class HibernationMonitor {
   private readonly setup: ClusterSetup;
-  /** By listener and speaker. */
+  /** The time of the last message between each pair of nodes, with the receiver first in the key. */
   private readonly heardAt = new Map<number, VirtualTime>();
 
   constructor(setup: ClusterSetup) {
     this.setup = setup;
   }
 
-  /** One member before and after an event. */
+  /** Checks one replica, given its state before and after an event. */
   check(before: NodeView | undefined, after: NodeView, input: NodeInput | undefined, time: VirtualTime): readonly Finding[] {
     const { id, log, term, state, conf, progress, member } = after;
     if (input?.type === 'message') this.heardAt.set(pairKey(id, input.message.from), time);
@@ -33,7 +36,9 @@ export class HibernationMonitor {
       : [{ property: 'sleeps-complete', nodes: [id, ...late], term, index: last }];
   }
 
-  /** Within an election timeout by its own clock, but for what rounding may hide. */
+  /**
+   * Returns true if the leader has heard from `other` within an election timeout on its own clock, less two ticks to allow for rounding.
+   */
   private isHeard({ id, faults }: NodeView, other: NodeId, time: VirtualTime): boolean {
     const at = this.heardAt.get(pairKey(id, other));
     return at !== undefined && time - at < (this.setup.electionTick - 2) * tickOf(this.setup, faults);

@@ -1,6 +1,6 @@
 /**
- * What must hold between the groups of one run: a key has one owner, on every node and in all, and a region's epoch says which of its descriptions is newer.
- * O(regions) where a description changes, else O(1).
+ * Checks the properties that involve key ranges: each key belongs to exactly one region, and a region's epoch orders its descriptions. An
+ * event that changes neither a replica's description nor its keys takes O(1).
  */
 import type { MemberView, RegionInfo } from '#node';
 import type { NodeId } from '#raft';
@@ -11,10 +11,10 @@ import { isOlder } from './clients.ts';
 const NO_FINDINGS: readonly Finding[] = [];
 
 export class KeyRangeMonitor {
-  /** By region and epoch: as it was first described. */
+  /** The key range and the members that were last seen for each region and epoch, as JSON. */
   private readonly known = new Map<string, string>();
 
-  /** One member before and after an event; `others`: what the other members on its node say of their regions. */
+  /** Checks one replica, given its state before and after an event. `others` are the regions of the replicas on the same node. */
   check(before: NodeView | undefined, after: NodeView, others: readonly RegionInfo[]): readonly Finding[] {
     const { info } = after.member ?? {};
     const isNew = after.member !== before?.member;
@@ -22,27 +22,27 @@ export class KeyRangeMonitor {
     const found: Finding[] = [];
     const report = (property: Finding['property'], nodes: readonly NodeId[]) =>
       found.push({ property, nodes, term: after.term, index: after.applied });
-    const isStrange = [...after.pairs.keys()].some((key) => key < info.from || (info.to !== '' && key >= info.to));
-    if (isStrange || (isNew && others.some((other) => other.region !== info.region && rangesOverlap(info, other))))
+    const hasForeignKey = [...after.pairs.keys()].some((key) => key < info.from || (info.to !== '' && key >= info.to));
+    if (hasForeignKey || (isNew && others.some((other) => other.region !== info.region && rangesOverlap(info, other))))
       report('one-owner', [after.id]);
     if (!isNew) return found;
-    // A restart applies once more what came behind its snapshot.
-    const lives = before?.incarnation === after.incarnation;
-    if ((lives && hasRegressed(before?.member, after.member)) || !this.matchesEpoch(info)) report('epochs-ordered', [after.id]);
+    // A restarted replica returns to its snapshot and applies the later entries again, so its epoch may go back.
+    const isSameProcess = before?.incarnation === after.incarnation;
+    if ((isSameProcess && hasRegressed(before?.member, after.member)) || !this.matchesEpoch(info)) report('epochs-ordered', [after.id]);
     return found;
   }
 
-  /** Equal epochs: equal keys and members. */
+  /** Records a description. Returns false if the same epoch of the region was seen with another key range or other members. */
   private matchesEpoch({ region, from, to, epoch, members }: RegionInfo): boolean {
     const name = `${region} ${epoch.members} ${epoch.keys}`;
-    const said = JSON.stringify([from, to, members]);
-    const known = this.known.get(name) ?? said;
-    this.known.set(name, said);
-    return known === said;
+    const description = JSON.stringify([from, to, members]);
+    const known = this.known.get(name) ?? description;
+    this.known.set(name, description);
+    return known === description;
   }
 }
 
-/** The same member knows less than before, though it has applied all that it had. */
+/** Returns true if the same replica now has an older epoch than before. */
 function hasRegressed(before: MemberView | undefined, after: MemberView | undefined): boolean {
   return before?.info !== undefined && after?.info !== undefined && before.life === after.life && isOlder(after.info, before.info);
 }
@@ -51,7 +51,7 @@ export function rangesOverlap(a: RegionInfo, b: RegionInfo): boolean {
   return (a.to === '' || b.from < a.to) && (b.to === '' || a.from < b.to);
 }
 
-/** Some keys are in none of these. */
+/** Returns true if some keys belong to none of the regions. */
 export function hasGap(infos: readonly RegionInfo[]): boolean {
   let end = '';
   for (const { from, to } of infos.toSorted((a, b) => (a.from < b.from ? -1 : 1))) {

@@ -1,6 +1,6 @@
 /**
- * What placement must never do: give a region two operators, go over its limits, or take from a region the majority that it has. Asked when a step reaches a
- * leader; shares no code with placement.
+ * Checks that the placement driver never gives a region two operators, exceeds its limits, or takes away a region's connected majority. The
+ * check runs when a step reaches a leader, and shares no code with the driver.
  */
 import type { NodeId } from '#raft';
 import type { Command } from '../command.ts';
@@ -9,7 +9,7 @@ import type { Finding } from '../monitors/monitor.ts';
 import type { PlacementRules } from './placement/rules.ts';
 import type { PlacementView } from './placement/view.ts';
 
-/** `leader`: as it was before the step. */
+/** Checks the command of a step. `leader` is the leader's state before the step. */
 export function placementFindings(
   { operators, machines }: Pick<PlacementView, 'operators' | 'machines'>,
   { most, disconnected }: PlacementRules,
@@ -19,10 +19,10 @@ export function placementFindings(
   const now = Math.max(0, ...machines.map(({ heard }) => heard));
   const isHeard = (node: NodeId) => machines.some((machine) => machine.node === node && now - machine.heard < disconnected);
   const regions = new Set(operators.map(({ region }) => region));
-  const isOver = operators.some(({ by }) => operators.filter((other) => other.by === by).length > most[by]);
+  const exceedsLimit = operators.some(({ by }) => operators.filter((other) => other.by === by).length > most[by]);
   const after = command.type === 'conf-change' ? votersAfter(leader.conf.voters, command.changes) : leader.conf.voters;
-  const isLost = hasMost(leader.conf.voters, isHeard) && !hasMost(after, isHeard);
-  if (regions.size === operators.length && !isOver && !isLost) return [];
+  const losesMajority = hasMajority(leader.conf.voters, isHeard) && !hasMajority(after, isHeard);
+  if (regions.size === operators.length && !exceedsLimit && !losesMajority) return [];
   return [{ property: 'careful-placement', nodes: [leader.id], term: leader.term, index: leader.applied }];
 }
 
@@ -32,6 +32,6 @@ function votersAfter(voters: readonly NodeId[], changes: (Command & { type: 'con
   return [...voters.filter((node) => !changed.includes(node)), ...added];
 }
 
-function hasMost(voters: readonly NodeId[], counts: (node: NodeId) => boolean): boolean {
+function hasMajority(voters: readonly NodeId[], counts: (node: NodeId) => boolean): boolean {
   return 2 * voters.filter(counts).length > voters.length;
 }

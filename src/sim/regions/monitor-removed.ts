@@ -1,7 +1,6 @@
 /**
- * Who was removed is gone: no message brings that member back, its number is never given again, nobody hears it, and whoever comes after it on its node gets
- * none of its messages. Of one region.
- * O(members) where a description changes, else O(1).
+ * Checks, for one region, that a removed replica stays removed. No message brings it back, its ID is never used again, its messages are
+ * ignored, and a later replica on its node accepts none of the messages that were addressed to it. An event takes at most O(replicas²).
  */
 import type { Epoch, NodeInput, NodeOutput, RegionInfo, RegionMessage } from '#node';
 import type { NodeId } from '#raft';
@@ -11,21 +10,24 @@ import type { Finding } from '../monitors/monitor.ts';
 const NO_FINDINGS: readonly Finding[] = [];
 
 export class RemovalMonitor {
-  /** The number of the newest member that has left a node. */
+  /** The ID of the last replica that was removed from each node. */
   private readonly lastRemovedIds = new Map<NodeId, number>();
-  /** By node and number: the first epoch that names this member. */
+  /** The lowest count of membership changes at which each replica, identified by its node and its ID, was seen as a member. */
   private readonly firstEpochs = new Map<string, number>();
 
-  /** One member before and after an event. */
+  /** Checks one replica, given its state before and after an event. */
   check(before: NodeView | undefined, after: NodeView, input: NodeInput | undefined, output: NodeOutput | undefined): readonly Finding[] {
     const { id, term, applied } = after;
-    // A power cut may take a tombstone that was not on disk yet; nobody was told of it.
+    // A crash can lose a tombstone that was not durable yet. That is harmless, because no other node has learned of it.
     if (output?.facts.some((fact) => fact.type === 'Crashed' && fact.lostOps > 0)) this.lastRemovedIds.delete(id);
     const found = this.checkReturn(before, after) ?? this.checkDelivery(before, input, output);
     return found === undefined ? NO_FINDINGS : [{ property: 'removed-is-gone', nodes: [id, ...found], term, index: applied }];
   }
 
-  /** The nodes of other members whose numbers were given again; none: this one is itself back. */
+  /**
+   * Returns undefined if no removed replica has returned. Otherwise it returns the nodes whose replica IDs are in use again, or an empty
+   * list if this replica itself has returned.
+   */
   private checkReturn({ member: old }: Partial<NodeView> = {}, { id, member }: NodeView): readonly NodeId[] | undefined {
     if (member === old || member === undefined) return undefined;
     if (member.isGone) {
@@ -33,25 +35,26 @@ export class RemovalMonitor {
       return undefined;
     }
     if (member.life <= (this.lastRemovedIds.get(id) ?? -1)) return [];
-    const again = this.reusedIds(old?.info, member.info);
-    return again.length === 0 ? undefined : again;
+    const reused = this.reusedIds(old?.info, member.info);
+    return reused.length === 0 ? undefined : reused;
   }
 
   private reusedIds(before: RegionInfo | undefined, now: RegionInfo | undefined): readonly NodeId[] {
     if (now === undefined || now.members === before?.members) return [];
-    const again: NodeId[] = [];
+    const reused: NodeId[] = [];
     for (const [node, life] of now.members) {
       const name = `${node} ${life}`;
       const since = Math.min(this.firstEpochs.get(name) ?? now.epoch.members, now.epoch.members);
       this.firstEpochs.set(name, since);
-      // A restart goes back to an older description. In a newer one: it was there, then it was not, and now it is again.
+      // A restart can go back to an older description, which proves nothing. An ID is reused only if it was seen up to the previous epoch,
+      // was missing in that epoch, and is back in a newer one.
       if (before === undefined || since > before.epoch.members || before.epoch.members >= now.epoch.members) continue;
-      if (!before.members.some(([other, its]) => other === node && its === life)) again.push(node);
+      if (!before.members.some(([other, replicaId]) => other === node && replicaId === life)) reused.push(node);
     }
-    return again;
+    return reused;
   }
 
-  /** The sender, if its message was meant for another member on this node, or it is no member any more, and it was heard nevertheless. */
+  /** Returns the sender if the replica has accepted a message that was addressed to another replica, or that came from a removed one. */
   private checkDelivery(
     before: NodeView | undefined,
     input: NodeInput | undefined,
@@ -62,7 +65,7 @@ export class RemovalMonitor {
     const { from, envelope }: RegionMessage = input.message;
     if (envelope === undefined || life === undefined || output.node.health !== 'up') return undefined;
     const isOld = info !== undefined && envelope.epoch !== undefined && isOlder(envelope.epoch, info.epoch);
-    const isRemoved = isOld && !info.members.some(([node, its]) => node === from && its === envelope.from);
+    const isRemoved = isOld && !info.members.some(([node, replicaId]) => node === from && replicaId === envelope.from);
     if (envelope.to === life && !isRemoved) return undefined;
     return output.facts.some(({ type }) => type === 'LetterIgnored' || type === 'MemberLeft') ? undefined : [from];
   }

@@ -1,6 +1,7 @@
 /**
- * Members that were removed while they were cut off, and whose old partners are gone, too: nobody is left to tell them. Who has had no leader for a long time
- * asks placement, which here knows what the newest member knows. Who is told that it still is a member asks again later; that changes nothing, so it is no event.
+ * Finds replicas that were removed while they were cut off, and that no former peer is left to tell. A replica that has had no leader for a
+ * long time asks the placement driver, which has the newest description that any replica has. If the replica is still a member, the
+ * question changes nothing, so it is not simulated as an event.
  */
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../command.ts';
@@ -12,12 +13,12 @@ interface LeaderlessReplica {
   readonly region: number;
   readonly node: NodeId;
   readonly life: number;
-  /** When it had its last leader; then, when it asks. */
+  /** The time since which the replica has had no leader. In the result of `next`, it is the time at which the replica asks. */
   readonly time: VirtualTime;
 }
 
 export class OrphanedReplicas {
-  /** Microseconds; 0: none asks. */
+  /** The time without a leader after which a replica asks, in microseconds. If it is 0, no replica ever asks. */
   private readonly timeout: VirtualTime;
   private leaderless: readonly LeaderlessReplica[] = [];
 
@@ -25,7 +26,7 @@ export class OrphanedReplicas {
     this.timeout = leaderMissing;
   }
 
-  /** After an event of that region. */
+  /** Updates the region's leaderless replicas after one of its events. */
   update(region: number, { nodes, time }: Frame): void {
     if (this.timeout === 0) return;
     const before = this.leaderless.filter((each) => each.region === region);
@@ -36,11 +37,11 @@ export class OrphanedReplicas {
     if (before.length + now.length > 0) this.leaderless = [...this.leaderless.filter((each) => each.region !== region), ...now];
   }
 
-  /** The first that asks before `next`, and is no member any more. */
+  /** Returns the first removed replica that asks the placement driver before the event `next`, if there is one. */
   next({ keys = [], time: now }: Frame, next: Upcoming | undefined): LeaderlessReplica | undefined {
-    const isOut = ({ region, node, life }: LeaderlessReplica) =>
+    const isRemoved = ({ region, node, life }: LeaderlessReplica) =>
       keys.some(({ info }) => info?.region === region && !info.members.some(([id, current]) => id === node && current === life));
-    const due = this.leaderless.filter(isOut).map((each) => ({ ...each, time: Math.max(now, each.time + this.timeout) }));
+    const due = this.leaderless.filter(isRemoved).map((each) => ({ ...each, time: Math.max(now, each.time + this.timeout) }));
     const [first] = due.sort((a, b) => a.time - b.time);
     return first === undefined || (next !== undefined && next.time <= first.time) ? undefined : first;
   }

@@ -1,4 +1,4 @@
-/** A frame of many groups, as one of them sees it: then every view of one group is a view of that one. */
+/** Presents a frame of many regions as the frame of one region, so that the views of a single Raft group can show that region. */
 
 import type { Frame, FrameEvent } from '../frame.ts';
 import { unborn } from '../loop/machine.ts';
@@ -6,13 +6,13 @@ import { changeFrame, storedFlights, toFrame } from '../network/flight-list.ts';
 
 const NO_FACTS: Frame['facts'] = [];
 
-/** What is the same for all of them. */
+/** The fields of a frame that are the same for all regions. */
 type Together = Pick<Frame, 'number' | 'time' | 'placement' | 'support'> & Required<Pick<Frame, 'regions' | 'keys'>>;
 
-/** `region` counts from 1. The very same object where there is one group. */
+/** Returns the frame as the given region sees it. Region IDs count from 1. The frame of a single Raft group is returned unchanged. */
 export function regionFrame(frame: Frame, region: number): Frame {
   if (!isOfMany(frame)) return frame;
-  const own = frame.regions[region - 1] ?? before(frame);
+  const own = frame.regions[region - 1] ?? emptyRegionFrame(frame);
   return seenFrom(own, frame, own.hash, frame.event);
 }
 
@@ -20,19 +20,22 @@ function isOfMany(frame: Frame): frame is Frame & Together {
   return frame.regions !== undefined && frame.keys !== undefined;
 }
 
-/** `own`: the newest frame of a region; `event`: what happened, if it was in none of them. Made for every event: no object is spread that need not be. */
+/**
+ * Combines `own`, a region's latest frame, with the fields that all regions share. `event` is used if no region had a turn in this frame.
+ * This runs for every event, so it avoids spreading objects.
+ */
 export function seenFrom(own: Frame, together: Together, hash: number, event: FrameEvent = own.event): Frame {
   const { number, time, regions, keys, placement, support } = together;
-  const isIts = own.number === number;
+  const isOwnTurn = own.number === number;
   const seen = toFrame({
     number,
     time,
-    event: isIts ? own.event : elsewhere(together, event),
+    event: isOwnTurn ? own.event : elsewhere(together, event),
     nodes: own.nodes,
     flights: storedFlights(own),
     links: own.links,
     calls: own.calls,
-    facts: isIts ? own.facts : NO_FACTS,
+    facts: isOwnTurn ? own.facts : NO_FACTS,
     violations: own.violations,
     hash,
     regions,
@@ -49,8 +52,8 @@ function elsewhere({ number, regions }: Together, otherwise: FrameEvent): FrameE
   return { type: 'elsewhere', node: 0, region: acted + 1, on: 'node' in event ? event.node : 0 };
 }
 
-/** Nothing of it is there yet. */
-function before({ nodes, links, hash }: Frame): Frame {
+/** Returns the frame of a region that does not exist yet. */
+function emptyRegionFrame({ nodes, links, hash }: Frame): Frame {
   const event = { type: 'origin' } as const;
   const none = { flights: [], calls: [], facts: NO_FACTS, violations: [] };
   return { number: 0, time: 0, event, nodes: nodes.map(({ id }) => unborn(id)), links, hash, ...none };

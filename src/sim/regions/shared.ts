@@ -1,4 +1,4 @@
-/** What the groups of one run share: the disks of their machines, and the connections between them. */
+/** The resources that the regions of a run share: the nodes' disks, and the connections between the nodes. */
 import type { Message, Term } from '#raft';
 import type { HeartbeatWay, VirtualTime } from '../command.ts';
 import { Cost } from '../cost.ts';
@@ -10,10 +10,11 @@ import type { Bundle, LinkCache, Pipes } from '../variants/region-network.ts';
 
 type Fate = Pick<Bundle, 'lost' | 'due'>;
 
-/** One sync for all: what groups want saved while a sync runs goes into the next one. */
+/** A disk with group commit: all the writes that arrive during one fsync share the next one. */
 export class SharedDisk implements DiskClock {
-  /** When the sync that runs is done, and the one after it; the same as long as nobody waits for another. */
+  /** The end of the fsync in progress. */
   private end: VirtualTime = 0;
+  /** The end of the following fsync. It equals `end` while no write is waiting for one. */
   private nextEnd: VirtualTime = 0;
 
   flush(now: VirtualTime, length: VirtualTime): VirtualTime {
@@ -29,19 +30,22 @@ export class SharedDisk implements DiskClock {
 }
 
 interface Sent extends Bundle {
-  /** When the first of it was. */
+  /** The time at which the packet's first message was sent. */
   readonly sentAt: VirtualTime;
 }
 
-/** What is ready for a machine at the same moment leaves as one, and nobody waits for company; but for what HeartbeatWay says of heartbeats. */
+/**
+ * Groups messages into packets. Those sent on one link at the same moment share a packet, and none waits for others. `way` can change this:
+ * `alone` gives each message its own packet, while `collected` and `shared` delay heartbeats to send them together.
+ */
 export class SharedPipes implements Pipes {
   readonly cost = new Cost();
   readonly linkWork: LinkCache = {};
   way: HeartbeatWay;
   private readonly newest = new Map<number, Sent>();
-  /** Heartbeats that were put aside, and answers to them: each by the way they go. */
+  /** The latest packet of collected heartbeats on each link, and likewise of replies to heartbeats. */
   private readonly heartbeatPackets = { MsgHeartbeat: new Map<number, Sent>(), MsgHeartbeatResp: new Map<number, Sent>() };
-  /** Half a tick in CockroachDB, where a heartbeat is due every other tick. */
+  /** A quarter of the heartbeat interval, as in CockroachDB, which collects for half a tick and sends a heartbeat every second tick. */
   private readonly collectInterval: VirtualTime;
   private readonly apart: boolean;
   private lastId = 0;
@@ -55,8 +59,8 @@ export class SharedPipes implements Pipes {
   bundle({ from, to, reorder }: LinkView, { type, term }: Message, now: VirtualTime, { lost, due }: Fate): Bundle | undefined {
     if (this.apart) return undefined;
     const way = pairKey(from, to);
-    const isBeat = type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp';
-    if (isBeat && (this.way === 'collected' || this.way === 'shared'))
+    const isHeartbeat = type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp';
+    if (isHeartbeat && (this.way === 'collected' || this.way === 'shared'))
       return this.collect(this.heartbeatPackets[type], way, now, { lost, due }, term);
     const before = this.newest.get(way);
     if (before?.sentAt === now && this.way !== 'alone') return before;
@@ -65,16 +69,19 @@ export class SharedPipes implements Pipes {
     return bundle;
   }
 
-  /** Into the next packet that has only those. */
+  /**
+   * Returns the link's next packet of collected heartbeats or replies. In the faulty way `shared`, all replies in it get the first one's
+   * term.
+   */
   private collect(all: Map<number, Sent>, way: number, now: VirtualTime, { lost, due }: Fate, term: Term): Bundle {
     const before = all.get(way);
     if (before?.leaves !== undefined && before.leaves > now) return before;
     const leaves = now - (now % this.collectInterval) + this.collectInterval;
     const later = leaves - now;
     const bundle = { id: this.nextId(), lost, due: Math.max(due + later, before?.due ?? 0), leaves, sentAt: now };
-    const told = this.way === 'shared' && all === this.heartbeatPackets.MsgHeartbeatResp ? { ...bundle, term } : bundle;
-    all.set(way, told);
-    return told;
+    const packet = this.way === 'shared' && all === this.heartbeatPackets.MsgHeartbeatResp ? { ...bundle, term } : bundle;
+    all.set(way, packet);
+    return packet;
   }
 
   private nextId(): number {

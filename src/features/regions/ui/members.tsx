@@ -1,4 +1,4 @@
-/** Regions and nodes: which member leads, how far each is. A choice of region is one for the whole page. */
+/** A table of regions and nodes, which shows each replica's role and progress. Choosing a region here chooses it for the whole page. */
 import { memo } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
@@ -7,7 +7,7 @@ import type { Member, Region } from '../view/index.ts';
 import { Mark } from './mark.tsx';
 import styles from './regions.module.css';
 
-/** So many nodes have room for a member's mark beside its words. */
+/** With up to this many nodes, a cell has room for the replica's mark beside its text. */
 const ROOMY = 3;
 
 export function Members({ regions }: { readonly regions: readonly Region[] }) {
@@ -93,7 +93,7 @@ interface CellProps {
   readonly isShown: boolean;
 }
 
-/** By keyboard only those of the region that is shown are stops: there are many. */
+/** Shows one replica. The table has many cells, so only those of the chosen region are tab stops. */
 function Cell({ region, member: { node, role, term, applied, epoch, standing, isAsleep }, newest, isShown }: CellProps) {
   const session = useSession();
   const text = useWords(REGIONS_WORDS);

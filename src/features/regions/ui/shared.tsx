@@ -1,4 +1,4 @@
-/** What the regions share on one node: a disk with one log and one sync for all, and one connection to each other node. */
+/** Shows what the regions on one node share: a disk with one log and common fsyncs, and one connection to each other node. */
 import { useMemo, useState } from 'react';
 import { type Frame, leaderOf } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
@@ -9,7 +9,7 @@ import { Packet, PacketActs } from './packet.tsx';
 import styles from './regions.module.css';
 import { useTraffic } from './use-traffic.ts';
 
-/** Syncs that are drawn. */
+/** The number of finished fsyncs that are drawn. */
 const SHOWN = 12;
 
 export function Shared({ frame }: { readonly frame: Frame }) {
@@ -92,7 +92,9 @@ function Box({ sync: { regions }, name, state, label }: BoxProps) {
   );
 }
 
-/** `stay`: this node is shown from now on, though another region, with another leader, is looked at. */
+/**
+ * Shows the packets on each connection. `stay` keeps this node on display when opening a packet switches to a region with another leader.
+ */
 function Connections({ frame, node, traffic, stay }: OfNode & { readonly stay: () => void }) {
   const { regions: words } = useWords(REGIONS_WORDS);
   const { onWay, packets, messages } = useMemo(() => sentBy(traffic, frame, node), [traffic, frame, node]);

@@ -1,22 +1,22 @@
-/** The one disk of a node: which regions each of its syncs was for, and which wait for one. */
+/** Describes a node's shared disk: the regions that each recent fsync has served, and those that are waiting for one. */
 import type { NodeId } from '#raft';
 import type { Frame, VirtualTime } from '#sim';
 import { together } from './together.ts';
 import { inLastSecond, type Traffic } from './traffic.ts';
 
 export interface Sync {
-  /** When it ended, or will end. */
+  /** The time at which the fsync has finished, or will finish. */
   readonly end: VirtualTime;
-  /** Ascending, from 1. */
+  /** The IDs of the regions whose writes it covers, in ascending order. */
   readonly regions: readonly number[];
 }
 
 export interface Disk {
-  /** Of the last second, newest last. */
+  /** The fsyncs of the last second, oldest first. */
   readonly done: readonly Sync[];
-  /** The one that runs, and the one after it. */
+  /** The fsync in progress, and the next one if any region is waiting for it. */
   readonly waiting: readonly Sync[];
-  /** Regions that the syncs of the last second were for, each time counted: as many syncs as they would need alone. */
+  /** The number of writes that became durable in the last second. Without a shared log, each would have needed its own fsync. */
   readonly writes: number;
 }
 
@@ -35,7 +35,7 @@ export function interruptedRegions(traffic: Traffic, previous: Frame, frame: Fra
   return diskOf(traffic, previous, node).waiting.flatMap(({ regions }) => regions);
 }
 
-/** All that became durable at the same moment was one sync. */
+/** Groups writes into fsyncs. The writes that become durable at the same time share one. */
 function syncs(writes: readonly (readonly [end: VirtualTime, region: number])[]): readonly Sync[] {
   const byEnd = together(writes, ([end]) => end);
   const regionsOf = (end: VirtualTime) => [...new Set(byEnd.get(end)?.map(([, region]) => region))].sort((a, b) => a - b);

@@ -1,4 +1,7 @@
-/** Writes by key and time, after TiDB's Key Visualizer: columns of time that grow wider as the run grows longer, and in each the regions of that time. */
+/**
+ * A heat map of writes by key range and time, modelled on TiDB's Key Visualizer. Its columns cover more time as the run grows, and each is
+ * divided by the regions that existed then.
+ */
 import { type Frame, type FrameNumber, type Keys, lastAtMost, regionOfKey, stillTrue, type VirtualTime } from '#sim';
 
 interface Write {
@@ -7,22 +10,22 @@ interface Write {
   readonly key: string;
 }
 
-/** Who had which keys from that frame on. */
+/** The regions' key ranges from this frame on. */
 interface Borders {
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
   readonly keys: readonly Keys[];
 }
 
-/** The lists are shared by all that is known of one run, and only ever added to. */
+/** The writes and the key ranges of a run. All results for the same run share these lists, which only ever grow. */
 export interface Writes {
-  /** The last frame that is in it. */
+  /** The last frame that is included. */
   readonly last: Frame;
   readonly writes: readonly Write[];
   readonly borders: readonly Borders[];
 }
 
-/** Writes that were answered, up to frame `head`. A run that was cut and went another way is gathered anew. */
+/** Extends `known` with the successful writes up to frame `head`. If the run has since been rewound and changed, it starts again. */
 export function extendWrites(known: Writes | undefined, frameAt: (number: FrameNumber) => Frame, head: FrameNumber): Writes {
   const end = frameAt(head);
   const before = stillTrue(known, frameAt, end);
@@ -47,30 +50,31 @@ export function extendWrites(known: Writes | undefined, frameAt: (number: FrameN
 interface HeatCell {
   readonly column: number;
   readonly region: number;
-  /** Of the rows that the region had then, the first and the one after the last. */
+  /** The first row that the region covered at that time. `bottom` is the row after its last one. */
   readonly top: number;
   readonly bottom: number;
   readonly writes: number;
-  /** Of the hottest row: 0 to 1. A region that spans several rows has its writes spread over them. */
+  /** The writes per row, from 0 to 1 relative to the hottest cell. A region's writes are spread evenly over its rows. */
   readonly heat: number;
 }
 
 export interface Heat {
-  /** The first key of each row, ascending; '' = no key comes before. */
+  /** The first key of each row, in ascending order. The first row has no lower bound, and its key is empty. */
   readonly rows: readonly string[];
   readonly columns: number;
-  /** Microseconds of one. */
+  /** The time that one column covers, in microseconds. */
   readonly width: VirtualTime;
   readonly cells: readonly HeatCell[];
 }
 
-/** Columns at most; the narrowest one. */
-const COLUMNS = 40;
-const NARROWEST = 125_000;
+/** The maximum number of columns. */
+const MAX_COLUMNS = 40;
+/** The shortest time that a column covers, in microseconds. */
+const MIN_COLUMN_WIDTH = 125_000;
 
 export function heatOf({ writes, borders }: Writes, { number, time }: Pick<Frame, 'number' | 'time'>): Heat {
-  let width = NARROWEST;
-  while (time >= width * COLUMNS) width *= 2;
+  let width = MIN_COLUMN_WIDTH;
+  while (time >= width * MAX_COLUMNS) width *= 2;
   const columns = Math.floor(time / width) + 1;
   const known = borders.slice(0, lastAtMost(borders.length, (at) => (borders[at] as Borders).frame, number) + 1);
   const rows = (known.at(-1)?.keys ?? []).map(({ from }, at) => (at === 0 ? '' : from));

@@ -1,18 +1,20 @@
-/** A member of a region moves to another node as PD moves it: one step at a time, and what comes next is read off the region. */
+/**
+ * Moves a replica to another node as TiKV's placement driver does, one step at a time. The next step is derived from the region's state.
+ */
 import type { ConfChangeSingle, ConfChangeTransition, NodeId } from '#raft';
 import { type Command, type Frame, leaderOf, nodeOf } from '#sim';
 
-/** In their order. */
+/** The steps of a move, in order. */
 export const MOVE_STEPS = ['learner', 'snapshot', 'transfer', 'votes', 'joint', 'remove'] as const;
 type MoveStep = (typeof MOVE_STEPS)[number];
 
 interface NextMoveStep {
   readonly step: MoveStep;
-  /** Undefined: it happens by itself, or there is no leader to ask. */
+  /** The command for the step. It is undefined if the step happens by itself, or if the region has no leader. */
   readonly command: Command | undefined;
 }
 
-/** Undefined: it has moved. */
+/** Returns the next step of moving the replica on `from` to `to`, or undefined if the move is complete. `own` is the region's frame. */
 export function nextOfMove(own: Frame, from: NodeId, to: NodeId): NextMoveStep | undefined {
   const leader = leaderOf(own);
   if (leader === undefined) return { step: 'learner', command: undefined };

@@ -1,27 +1,28 @@
-/** The one connection from a node to each other: what leaves at the same moment travels together, whatever region it is of. */
+/** Describes the packets that nodes send. Two nodes share one connection, on which the messages of different regions travel together. */
 import type { NodeId } from '#raft';
 import { type Flight, type Frame, type HeartbeatWay, lastAtMost } from '#sim';
 import { together } from './together.ts';
 import { inLastSecond, type Traffic } from './traffic.ts';
 
+/** One packet. */
 export interface Bundle {
   readonly to: NodeId;
-  /** In the order sent. */
+  /** The packet's messages, by region and then in the order in which they were sent. */
   readonly messages: readonly { readonly region: number; readonly flight: Flight }[];
 }
 
-/** Sent in the last second. */
+/** The numbers of packets and messages that were sent in the last second. */
 interface Count {
   readonly packets: number;
   readonly messages: number;
 }
 
 interface NodeTraffic extends Count {
-  /** By the node that they go to, then in the order sent. */
+  /** The node's packets in flight, by receiver and then by the time at which they were sent. */
   readonly onWay: readonly Bundle[];
 }
 
-/** By all nodes, and how heartbeats travel now. */
+/** Counts the traffic of all nodes, and returns how heartbeats travel in this frame. `asSetUp` is the way with which the run began. */
 export function sentByAll({ sent, ways }: Traffic, frame: Frame, asSetUp: HeartbeatWay): Count & { readonly way: HeartbeatWay } {
   const last = lastAtMost(ways.length, (place) => ways[place]?.frame ?? 0, frame.number);
   return { ...count(inLastSecond(sent, frame)), way: ways[last]?.way ?? asSetUp };

@@ -1,29 +1,31 @@
-/** What the nodes of a run have saved and sent, for whichever region: found once a frame and added to as the run grows. */
+/**
+ * Records the writes and the messages of all regions of a run. Each frame is examined once, and the record is extended as the run grows.
+ */
 import type { NodeId } from '#raft';
 import { type Frame, type FrameNumber, type HeartbeatWay, lastAtMost, stillTrue, type VirtualTime } from '#sim';
 
-/** A write that became durable, or a message that left. */
+/** A write that became durable, or a message that was sent. */
 interface TrafficEvent {
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
   readonly node: NodeId;
-  /** 0: of a message between nodes, for none. */
+  /** The region's ID, or 0 for a liveness message, which belongs to no region. */
   readonly region: number;
-  /** Of a message: what it travels with. */
+  /** The ID of the packet that carries a message, or 0 for a write. */
   readonly bundle: number;
 }
 
-/** The lists are shared by all that is known of one run, and only ever added to. */
+/** The traffic of a run. All results for the same run share these lists, which only ever grow. */
 export interface Traffic {
-  /** The last frame that is in it. */
+  /** The last frame that is included. */
   readonly last: Frame;
   readonly saved: readonly TrafficEvent[];
   readonly sent: readonly TrafficEvent[];
-  /** How heartbeats travel from that frame on; none: as the cluster was set up. */
+  /** The commands that have changed how heartbeats travel. Before the first of them, the cluster's setup applies. */
   readonly ways: readonly { readonly frame: FrameNumber; readonly way: HeartbeatWay }[];
 }
 
-/** Up to frame `head`. A run that was cut and went another way is told by its frames: then all is gathered anew. */
+/** Extends `traffic` up to frame `head`. If the run has since been rewound and changed, it starts again. */
 export function extendTraffic(traffic: Traffic | undefined, frameAt: (number: FrameNumber) => Frame, head: FrameNumber): Traffic {
   const end = frameAt(head);
   const known = stillTrue(traffic, frameAt, end);
@@ -50,13 +52,13 @@ export function extendTraffic(traffic: Traffic | undefined, frameAt: (number: Fr
   return { last: end, saved, sent, ways };
 }
 
-/** Microseconds. */
-const LOOKED_BACK = 1_000_000;
+/** One second, in microseconds. */
+const WINDOW = 1_000_000;
 
-/** What that node did in the last second before a frame; without one: all nodes. */
-export function inLastSecond(acts: readonly TrafficEvent[], { number, time }: Frame, node?: NodeId): readonly TrafficEvent[] {
-  const end = lastAtMost(acts.length, (place) => (acts[place] as TrafficEvent).frame, number);
-  const before = lastAtMost(end + 1, (place) => (acts[place] as TrafficEvent).time, time - LOOKED_BACK);
-  const all = acts.slice(before + 1, end + 1);
-  return node === undefined ? all : all.filter((act) => act.node === node);
+/** Returns the events of the second that ends with the given frame. If `node` is given, it returns only that node's events. */
+export function inLastSecond(events: readonly TrafficEvent[], { number, time }: Frame, node?: NodeId): readonly TrafficEvent[] {
+  const end = lastAtMost(events.length, (index) => (events[index] as TrafficEvent).frame, number);
+  const before = lastAtMost(end + 1, (index) => (events[index] as TrafficEvent).time, time - WINDOW);
+  const all = events.slice(before + 1, end + 1);
+  return node === undefined ? all : all.filter((event) => event.node === node);
 }

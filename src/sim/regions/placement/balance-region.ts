@@ -1,4 +1,7 @@
-/** Nodes store about as much each (PD's balance-region-scheduler). The disks of the lab have no end, so the score of a node is the size of its members. */
+/**
+ * Moves replicas so that all nodes store about the same amount, like PD's balance-region-scheduler. The simulation ignores the capacity of
+ * disks, so a node's score is simply the total size of its replicas.
+ */
 import type { NodeId } from '#raft';
 import {
   amount,
@@ -17,7 +20,7 @@ import {
 import type { SchedulerDecision } from './operator.ts';
 import type { KnownRegion } from './reports.ts';
 
-/** What is under way counts that often (PD's `influenceAmp`). */
+/** The factor by which the moves in progress are weighted (PD's `influenceAmp`). */
 const WEIGHT = 5;
 
 export function balanceRegion(known: PlacementState): SchedulerDecision {
@@ -31,7 +34,7 @@ export function balanceRegion(known: PlacementState): SchedulerDecision {
   };
   const regions = known.regions.filter((region) => isSchedulable(known, region) && region.hot === 0);
   for (const source of full) {
-    // Members that are behind first, then followers, then leaders.
+    // Replicas that are behind are moved first, then followers, and leaders last.
     const here = regions.filter(({ conf }) => conf.voters.includes(source)).sort((a, b) => costOf(a, source) - costOf(b, source));
     for (const region of here)
       for (const target of empty) {
@@ -54,7 +57,9 @@ export function balanceRegion(known: PlacementState): SchedulerDecision {
   return { refusal: { type: 'tolerated', of: 'sizes', ...difference(fullest, emptiest) } };
 }
 
-/** An average region, or half a per cent of what is on the node with the most of them. */
+/**
+ * Returns the tolerance in keys. It is `regionTolerance` average regions, or `regionShare` of the most regions on any node if that is more.
+ */
 function toleranceIn({ regions, machines, rules }: PlacementState): number {
   const average = regions.reduce((sum, { size }) => sum + size, 0) / Math.max(1, regions.length);
   const counts = machines.map(({ node }) => regions.filter((region) => isMember(region, node)).length);

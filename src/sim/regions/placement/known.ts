@@ -1,11 +1,11 @@
-/** All that placement knows at a moment, and what schedulers count in it. */
+/** The placement driver's knowledge at one moment, and the queries that its schedulers share. */
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../../command.ts';
 import type { Operator } from './operator.ts';
 import type { KnownMachine, KnownRegion } from './reports.ts';
 import type { PlacementRules } from './rules.ts';
 
-/** A member that a node got or lost. */
+/** The addition or removal of a replica that an operator has begun. These count towards the limit for each node. */
 export interface ReplicaMove {
   readonly node: NodeId;
   readonly at: VirtualTime;
@@ -15,20 +15,21 @@ export interface ReplicaMove {
 export interface PlacementState {
   readonly now: VirtualTime;
   readonly rules: PlacementRules;
-  /** Ascending by their first key. */
+  /** The regions in the order of their keys. */
   readonly regions: readonly KnownRegion[];
-  /** Ascending. */
+  /** The nodes in the order of their IDs. */
   readonly machines: readonly KnownMachine[];
   readonly operators: readonly Operator[];
-  /** In the last `rules.within`. */
+  /** The moves that began within the last `rules.within` microseconds. */
   readonly moved: readonly ReplicaMove[];
 }
 
+/** Returns the time since the node's last report, or 0 for an unknown node. */
 export function silence({ machines, now }: PlacementState, node: NodeId): VirtualTime {
   return now - (machines.find((machine) => machine.node === node)?.heard ?? now);
 }
 
-/** It is heard, so it may lead. */
+/** Returns true if the node has reported recently. */
 export function isConnected(known: PlacementState, node: NodeId): boolean {
   return silence(known, node) < known.rules.disconnected && known.machines.some((machine) => machine.node === node);
 }
@@ -37,12 +38,12 @@ export function hasMajority(known: PlacementState, voters: readonly NodeId[]): b
   return 2 * voters.filter((node) => isConnected(known, node)).length > voters.length;
 }
 
-/** It may get members and leaders. */
+/** Returns true if the node may receive replicas and leaders, because it is connected and is not being drained. */
 export function isTarget(known: PlacementState, node: NodeId): boolean {
   return isConnected(known, node) && known.machines.every((machine) => machine.node !== node || !machine.isLeaving);
 }
 
-/** Somebody leads it, and says so. */
+/** Returns true if a leader has reported the region recently. */
 export function hasLeader({ now, rules }: PlacementState, { heard }: KnownRegion): boolean {
   return now - heard < rules.disconnected;
 }
@@ -51,7 +52,7 @@ export function isMember({ conf: { voters, votersOutgoing, learners } }: KnownRe
   return voters.includes(node) || learners.includes(node) || votersOutgoing.includes(node);
 }
 
-/** Nothing moves there and nothing is to be repaired, so a scheduler may take it. */
+/** Returns true if a balancing scheduler may use the region. It must have a leader and no operator, and need no repair. */
 export function isSchedulable(known: PlacementState, region: KnownRegion): boolean {
   const { voters, votersOutgoing, learners } = region.conf;
   return (
@@ -63,23 +64,24 @@ export function isSchedulable(known: PlacementState, region: KnownRegion): boole
   );
 }
 
-/** How many of the others are in another zone, so that one failure takes neither with the other (PD's DistinctScore). */
+/** Returns how many of the other nodes are in a different zone than `node`, and so do not fail with it (PD's `DistinctScore`). */
 export function distinctScore({ rules: { zones } }: PlacementState, node: NodeId, others: readonly NodeId[]): number {
   const zone = zones[node - 1] ?? 0;
   return others.filter((other) => other !== node && zone > 0 && (zones[other - 1] ?? 0) > 0 && zones[other - 1] !== zone).length;
 }
 
-/** A member there in place of one here leaves the region as well spread over zones as it is, or better. */
+/** Returns true if moving the region's replica from `from` to `to` leaves the region at least as well spread over the zones. */
 export function isAsSafe(known: PlacementState, { conf: { voters } }: KnownRegion, from: NodeId, to: NodeId): boolean {
   const others = voters.filter((node) => node !== from);
   return distinctScore(known, to, others) >= distinctScore(known, from, others);
 }
 
+/** Returns true if the node is still below its limit of added replicas, or of removed ones if `isAdded` is false. */
 export function mayMove(known: PlacementState, node: NodeId, isAdded: boolean): boolean {
   return known.moved.filter((each) => each.node === node && each.isAdded === isAdded).length < known.rules.perNode;
 }
 
-/** How much of something each node has, and how much operators under way are about to bring (or take, below 0). */
+/** The amount that each node has, such as its number of leaders, and the change that the operators in progress will make to it. */
 interface Amounts {
   readonly has: ReadonlyMap<NodeId, number>;
   readonly coming: ReadonlyMap<NodeId, number>;
@@ -118,8 +120,8 @@ export function sizes({ regions, operators }: PlacementState): Amounts {
 }
 
 /**
- * From one node to another, as PD's `shouldBalance` asks it: what is under way counts against both, `weight` times, so that two operators do not mend the
- * same difference.
+ * Returns true if `from` has so much more than `to` that a move is worthwhile, as in PD's `shouldBalance`. The moves in progress count
+ * `weight` times against both nodes, so that two operators do not correct the same difference.
  */
 export function shouldBalance({ has, coming }: Amounts, from: NodeId, to: NodeId, tolerance: number, weight = 1): boolean {
   const source = amount(has, from) - weight * Math.abs(amount(coming, from)) - tolerance;
@@ -127,13 +129,13 @@ export function shouldBalance({ has, coming }: Amounts, from: NodeId, to: NodeId
   return source > target;
 }
 
-/** The emptiest first; of equals the one with the smaller number. */
+/** Sorts nodes by their amounts, including the moves in progress, with the emptiest first. A tie goes to the lower ID. */
 export function byAmount(nodes: readonly NodeId[], { has, coming }: Amounts): readonly NodeId[] {
   const of = (node: NodeId) => amount(has, node) + amount(coming, node);
   return nodes.toSorted((a, b) => of(a) - of(b) || a - b);
 }
 
-/** The fullest first, likewise. */
+/** Sorts nodes by their amounts, including the moves in progress, with the fullest first. A tie goes to the lower ID. */
 export function byAmountDown(nodes: readonly NodeId[], { has, coming }: Amounts): readonly NodeId[] {
   const of = (node: NodeId) => amount(has, node) + amount(coming, node);
   return nodes.toSorted((a, b) => of(b) - of(a) || a - b);

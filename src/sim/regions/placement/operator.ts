@@ -1,10 +1,13 @@
-/** What placement wants of one region, why, and how far it is; and why it wants nothing. All numbers are data, for whoever words them. */
+/**
+ * An operator, as in PD, is a change that the placement driver makes to one region, step by step. These types describe operators, the
+ * reasons for them, and the reasons for proposing none. They hold only data, which the UI puts into words.
+ */
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../../command.ts';
 import type { Scheduler } from './rules.ts';
 import type { OperatorGoal, OperatorStep, StepName } from './steps.ts';
 
-/** A difference between two nodes that is too large, or is not. `tolerated`: how large it may be. */
+/** The amounts on two nodes: `high` on `from`, and `low` on `to`. `tolerated` is the largest difference that causes no move. */
 interface Difference {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -18,30 +21,30 @@ export type OperatorReason =
   | { readonly type: 'leaving'; readonly node: NodeId }
   | { readonly type: 'too-few'; readonly members: number; readonly wanted: number }
   | { readonly type: 'too-many'; readonly members: number; readonly wanted: number }
-  /** What an operator that was cancelled has left: a joint configuration, or a learner. */
+  /** A cancelled operator has left a learner on `node`, or a joint configuration if `node` is 0. */
   | { readonly type: 'left-over'; readonly node: NodeId }
-  /** Two of its members are in one zone, and another is free. */
+  /** Two of the region's replicas are in the same zone, and another node would spread them better. */
   | { readonly type: 'zone'; readonly node: NodeId; readonly other: NodeId; readonly zone: number }
   | ({ readonly type: 'leaders' } & Difference)
   | ({ readonly type: 'sizes' } & Difference)
-  /** Writes a report: to the regions that they lead, or to all of which they have members. */
+  /** The nodes' writes per report differ. `load` counts the regions that a node leads, and `member-load` all of which it has a replica. */
   | ({ readonly type: 'load' | 'member-load' } & Omit<Difference, 'tolerated'> & { readonly mean: number });
 
-/** The first check that says no. */
+/** The reason why a scheduler proposes no operator. */
 export type SchedulerRefusal =
-  /** There is nothing to repair, or nothing that is written to much. */
+  /** No region needs repair, or no hot region overloads a node. */
   | { readonly type: 'nothing' }
   | { readonly type: 'not-yet'; readonly node: NodeId; readonly silent: VirtualTime; readonly after: VirtualTime }
-  /** Every other node has a member already, is silent, or is to be emptied. */
+  /** Every node already has a replica of the region, is disconnected, or is being drained. */
   | { readonly type: 'no-place'; readonly region: number }
   | { readonly type: 'no-leader'; readonly region: number }
   | { readonly type: 'operators'; readonly most: number }
   | { readonly type: 'per-node'; readonly node: NodeId; readonly most: number }
   | ({ readonly type: 'tolerated'; readonly of: 'leaders' | 'sizes' } & Difference)
-  /** The difference is large, but no region can make it smaller. */
+  /** The difference is too large, but no region can be moved to reduce it. */
   | { readonly type: 'no-region'; readonly from: NodeId; readonly to: NodeId }
   | { readonly type: 'not-hot-yet'; readonly region: number; readonly reports: number; readonly after: number }
-  /** It makes most of the load itself: wherever it goes, that node is the busy one. */
+  /** No transfer would help, typically because the region causes most of the load itself, and would overload any node that leads it. */
   | { readonly type: 'hot-alone'; readonly region: number; readonly node: NodeId };
 
 export interface Proposal {
@@ -52,18 +55,19 @@ export interface Proposal {
 }
 
 export interface Operator extends Proposal {
-  /** The count of membership changes when it began. */
+  /** The region's count of membership changes when the operator began. */
   readonly epoch: number;
-  /** All of them, in their order. */
+  /** All the operator's steps, in order. */
   readonly steps: readonly StepName[];
-  /** The next one; undefined: there is none. */
+  /** The current step, or undefined if none is left. */
   readonly step: OperatorStep | undefined;
-  /** When this step became the next one, and when it was asked for last; 0 = never. */
+  /** The time at which the current step began. */
   readonly since: VirtualTime;
+  /** The time at which the leader was last asked to carry out the current step, or 0 if it has not been asked. */
   readonly asked: VirtualTime;
 }
 
-/** `changed`: somebody else has changed the members of the region. */
+/** The way in which an operator has ended. `changed` means that something else has changed the region's members. */
 export type OperatorOutcome = 'done' | 'timeout' | 'changed' | 'node-down';
 
 export interface EndedOperator {

@@ -1,6 +1,7 @@
 /**
- * Placement, as PD does it for TiKV: reports in, one step at a time out. No clock and no chance: whoever reports says when it is. It never touches a region;
- * its leader is asked, and asked again until a report shows that the step is done.
+ * The placement driver, modelled on TiKV's PD. It receives reports from nodes and leaders, and returns the steps that leaders should carry
+ * out. It is deterministic, and its callers supply the time. It never changes a region itself, but asks the region's leader, and repeats
+ * the request until a report shows that the step is done.
  */
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../../command.ts';
@@ -21,7 +22,7 @@ const DECIDE: Readonly<Record<Scheduler, (known: PlacementState) => SchedulerDec
   'hot-region': hotRegion,
 };
 
-/** A step for the leader of a region. It is only for the region as it was reported. */
+/** A request that a region's leader carry out a step. It is valid only while the region has the reported `epoch`. */
 export interface StepRequest {
   readonly region: number;
   readonly leader: NodeId;
@@ -30,14 +31,14 @@ export interface StepRequest {
   readonly epoch: RegionReport['info']['epoch'];
 }
 
-/** Operators that have ended and are still told of. */
+/** The number of finished operators that are kept for display. */
 const REMEMBERED = 8;
 
 export class Placement {
   private known: PlacementState;
-  /** Newest last. */
+  /** The operators that finished most recently, oldest first. */
   ended: readonly EndedOperator[] = [];
-  /** Why each scheduler does nothing more now. */
+  /** The reason why each scheduler proposes no further operator at present. */
   refusals: Readonly<Partial<Record<Scheduler, SchedulerRefusal>>> = {};
 
   constructor(rules: PlacementRules) {
@@ -56,7 +57,7 @@ export class Placement {
     this.setMachine({ isLeaving: false, ...this.known.machines.find((machine) => machine.node === node), node, heard: at });
   }
 
-  /** Its members are to go elsewhere; or it may stay after all. */
+  /** Begins to drain a node, so that its replicas move elsewhere, or stops doing so if `isLeaving` is false. */
   empty(node: NodeId, isLeaving: boolean, at: VirtualTime): void {
     this.setMachine({ heard: at, ...this.known.machines.find((machine) => machine.node === node), node, isLeaving });
   }
@@ -66,7 +67,9 @@ export class Placement {
     this.known = { ...this.known, machines: [...others, machine].sort((a, b) => a.node - b.node) };
   }
 
-  /** False: the report is older than what is known, and changes nothing. What is known of regions that had the same keys goes. */
+  /**
+   * Records a leader's report, and forgets the older regions that overlap it. Returns false, and changes nothing, if the report is stale.
+   */
   hearRegion(report: RegionReport, at: VirtualTime): boolean {
     const { regions, rules } = this.known;
     if (staleBy(report, regions) !== undefined) return false;
@@ -78,7 +81,7 @@ export class Placement {
     return true;
   }
 
-  /** Looks at every operator, lets the schedulers propose new ones, and says what leaders are to be asked now. */
+  /** Advances every operator, lets the schedulers propose new ones, and returns the requests to send to leaders now. */
   decide(now: VirtualTime): readonly StepRequest[] {
     const moved = this.known.moved.filter(({ at }) => now - at < this.known.rules.within);
     this.known = { ...this.known, now, moved };
@@ -87,7 +90,7 @@ export class Placement {
     return this.known.operators.flatMap((operator) => this.ask(operator));
   }
 
-  /** Up to its limit; gives why there is no other. */
+  /** Starts a scheduler's operators, up to its limit. Returns the reason why it starts no more. */
   private schedule(by: Scheduler): SchedulerRefusal {
     const most = this.known.rules.most[by];
     for (;;) {
@@ -118,9 +121,10 @@ export class Placement {
     const region = this.regionOf(operator);
     const step = region && nextStep(region, operator.goal, (node) => isTarget(this.known, node));
     if (step?.name === operator.step?.name && step?.node === operator.step?.node) return operator;
-    // Leadership is handed over only by who is to go.
-    const hands = region?.leader === operator.goal.remove || operator.steps.includes('transfer') || operator.goal.lead !== undefined;
-    const steps = stepsOf(operator.goal).filter((name) => name !== 'transfer' || hands);
+    // The list of steps includes a transfer only if that is the goal, or if the leader is the replica to be removed.
+    const needsTransfer =
+      region?.leader === operator.goal.remove || operator.steps.includes('transfer') || operator.goal.lead !== undefined;
+    const steps = stepsOf(operator.goal).filter((name) => name !== 'transfer' || needsTransfer);
     return { ...operator, steps, step, since: this.known.now, asked: 0 };
   }
 
@@ -144,7 +148,10 @@ export class Placement {
     return now - since > (step.name === 'snapshot' ? rules.snapshotStep : rules.step) ? 'timeout' : undefined;
   }
 
-  /** A snapshot comes by itself; where nobody leads nobody can be asked; and no step may leave a region without a majority that is heard. */
+  /**
+   * Returns the request for an operator's current step, if one is due. A snapshot needs no request, and a region without a leader cannot
+   * take one. No step may leave a region without a majority of connected voters.
+   */
   private ask(operator: Operator): readonly StepRequest[] {
     const { now, rules } = this.known;
     const { step, asked, goal } = operator;

@@ -1,4 +1,4 @@
-/** Regions get back the members that they have lost (PD's replica checker, its joint-state checker and its learner checker), region by region. */
+/** Restores each region's set of replicas, like PD's replica checker, joint-state checker and learner checker. */
 import type { NodeId } from '#raft';
 import {
   byAmount,
@@ -18,7 +18,9 @@ import type { OperatorGoal } from './steps.ts';
 
 const NOTHING: SchedulerDecision = { refusal: { type: 'nothing' } };
 
-/** The first region that needs it and can have it; else what stands in the way of the first that cannot. */
+/**
+ * Proposes an operator for the first region that can be repaired. Failing that, it returns the first obstacle to a repair, if there is one.
+ */
 export function repair(known: PlacementState): SchedulerDecision {
   const free = known.regions.filter(({ info }) => known.operators.every(({ region }) => region !== info.region));
   const answers = free.map((region) => repairOf(known, region));
@@ -56,7 +58,7 @@ function repairOf(known: PlacementState, region: KnownRegion): SchedulerDecision
     return typeof to === 'number' ? propose({ add: to }, { type: 'too-few', members: voters.length, wanted }) : { refusal: to };
   }
   if (voters.length > wanted) {
-    const [worst = 0] = byApart(known, voters);
+    const [worst = 0] = byDistinctScore(known, voters);
     return propose({ remove: worst }, { type: 'too-many', members: voters.length, wanted });
   }
   const quiet = voters.find((node) => silence(known, node) >= known.rules.disconnected);
@@ -64,16 +66,16 @@ function repairOf(known: PlacementState, region: KnownRegion): SchedulerDecision
   return betterPlace(known, region) ?? NOTHING;
 }
 
-/** First who shares its zone with the most others; of equals the fullest. */
-function byApart(known: PlacementState, voters: readonly NodeId[]): readonly NodeId[] {
+/** Sorts voters so that the one with the fewest peers in other zones comes first. A tie goes to the fullest node. */
+function byDistinctScore(known: PlacementState, voters: readonly NodeId[]): readonly NodeId[] {
   return byAmountDown(voters, sizes(known)).toSorted((a, b) => distinctScore(known, a, voters) - distinctScore(known, b, voters));
 }
 
-/** The member that shares its zone goes where none is (PD: "move to better location"). */
+/** Proposes to move a replica that shares its zone to a node that spreads the region better (PD's "move to better location"). */
 function betterPlace(known: PlacementState, region: KnownRegion): SchedulerDecision | undefined {
   const { zones } = known.rules;
   const { voters } = region.conf;
-  const [worst = 0] = byApart(known, voters);
+  const [worst = 0] = byDistinctScore(known, voters);
   const others = voters.filter((node) => node !== worst);
   const other = others.find((node) => distinctScore(known, worst, [node]) === 0);
   if (zones.length === 0 || other === undefined || !mayMove(known, worst, false)) return undefined;
@@ -83,7 +85,10 @@ function betterPlace(known: PlacementState, region: KnownRegion): SchedulerDecis
   return { proposal: { region: region.info.region, by: 'repair', goal: { add: to, remove: worst }, reason } };
 }
 
-/** Of the nodes that share their zone with the fewest others the emptiest. If those have had too many members lately, no other takes their place. */
+/**
+ * Chooses the node for a new replica: the emptiest of those that are in a different zone than the most `others`. If all of those have
+ * reached their limit of added replicas, it refuses instead of taking a worse node.
+ */
 function placeFor(known: PlacementState, region: KnownRegion, others: readonly NodeId[]): NodeId | SchedulerRefusal {
   const all = known.machines.map(({ node }) => node).filter((node) => isTarget(known, node) && !isMember(region, node));
   const most = Math.max(...all.map((node) => distinctScore(known, node, others)));

@@ -1,39 +1,42 @@
-/** What placement hears of regions and nodes, and which of it is too old to be believed. */
+/** The reports that the placement driver receives about regions and nodes, and the test for stale reports. */
 import type { RegionInfo } from '#node';
 import type { ConfState, NodeId, Term } from '#raft';
 import type { VirtualTime } from '../../command.ts';
 import { rangesOverlap } from '../monitor-key-ranges.ts';
 
-/** What the leader of a region says of it (PD's RegionHeartbeatRequest). */
+/** A leader's report on its region (PD's `RegionHeartbeatRequest`). */
 export interface RegionReport {
   readonly info: RegionInfo;
   readonly leader: NodeId;
   readonly term: Term;
   readonly conf: Pick<ConfState, 'voters' | 'votersOutgoing' | 'learners'>;
-  /** Members that still need a snapshot. */
+  /** The replicas that still need a snapshot. */
   readonly pending: readonly NodeId[];
-  /** Keys; an empty region counts as one. */
+  /** The number of keys. An empty region counts as having one. */
   readonly size: number;
-  /** Writes since the report before. */
+  /** The number of writes since the previous report. */
   readonly written: number;
 }
 
 export interface KnownRegion extends RegionReport {
-  /** When its leader was last heard. */
+  /** The time of the region's last report. */
   readonly heard: VirtualTime;
-  /** Reports in a row in which it was written to much. */
+  /** The number of consecutive reports, up to the last one, that had at least `hotWrites` writes. */
   readonly hot: number;
 }
 
 export interface KnownMachine {
   readonly node: NodeId;
-  /** When it was last heard. */
+  /** The time of the node's last report. */
   readonly heard: VirtualTime;
-  /** Somebody wants it to be empty. */
+  /** True if the node is being drained. */
   readonly isLeaving: boolean;
 }
 
-/** Which number of the report has fallen, or that a newer region has some of its keys (PD's `core/region.go`, `check`). Undefined: it is believed. */
+/**
+ * Returns the reason why a report is stale, or undefined if it is not (`check` in PD's `core/region.go`). Either one of its numbers is
+ * lower than the known one, or a newer region overlaps it.
+ */
 export function staleBy(report: RegionReport, known: Iterable<RegionReport>): 'version' | 'members' | 'term' | 'overlap' | undefined {
   const { epoch, region } = report.info;
   for (const other of known) {

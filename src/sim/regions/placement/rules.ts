@@ -1,44 +1,50 @@
-/** The numbers by which placement decides: PD's own, and those of the lab, where a dozen regions live for a minute. */
+/** The placement driver's parameters. There are PD's own values, and scaled ones for the lab, whose runs have few regions and are short. */
 import type { VirtualTime } from '../../command.ts';
 import type { ClusterSetup } from '../../setup.ts';
 
-/** Times in microseconds. */
+/** All times are in microseconds. */
 export interface PlacementRules {
-  /** Between two reports of a node. */
+  /** The time between two reports of a node. */
   readonly report: VirtualTime;
-  /** Silent for so long a node gets no members and no leaders, */
+  /** A node that has been silent for this long gets no new replicas or leaders. */
   readonly disconnected: VirtualTime;
-  /** and after this its members are replaced. */
+  /** A node that has been silent for this long has its replicas replaced. */
   readonly down: VirtualTime;
-  /** A step is asked for again when no report has shown it done. */
+  /** The time after which a step is requested again, if no report has shown it to be done. */
   readonly repeat: VirtualTime;
-  /** A step that takes longer ends its operator; one that sends a snapshot may take longer. */
+  /** An operator is cancelled if one of its steps takes longer than this. */
   readonly step: VirtualTime;
+  /** The same limit for a step that waits for a snapshot. */
   readonly snapshotStep: VirtualTime;
-  /** Voters of a region. */
+  /** The number of voters that a region should have. */
   readonly members: number;
-  /** Operators at once. */
+  /** The maximum number of operators that each scheduler may have at once. */
   readonly most: Readonly<Record<Scheduler, number>>;
-  /** Members that one node may get, and lose, in `within`. */
+  /** The number of replicas that a node may gain in the time `within`. It may also lose that many. */
   readonly perNode: number;
   readonly within: VirtualTime;
-  /** Leaders by which a node may be above, and another below, before one is moved. */
+  /** A leader is moved only if two nodes' numbers of leaders differ by more than twice this value. */
   readonly leaderTolerance: number;
-  /** The same for the size of all members, in average regions; at least this share of the regions on the fullest node. */
+  /** The corresponding tolerance for the total size of a node's replicas, in regions of average size. */
   readonly regionTolerance: number;
+  /** The tolerance for sizes is at least this fraction of the largest number of regions on one node. */
   readonly regionShare: number;
-  /** Writes in a report from which on a region is hot, and reports in a row until it is moved. */
+  /** A region is hot if a report has at least this many writes. */
   readonly hotWrites: number;
+  /** The number of consecutive reports in which a region must be hot before it is moved. */
   readonly hotReports: number;
-  /** Members of a hot region may move, too, not only its leader. */
+  /** True if the replicas of a hot region may be moved, and not only its leadership. */
   readonly hotMembers: boolean;
-  /** A node is busy above the mean times this, and idle below the mean divided by it. */
+  /** A node is busy if its load is above the mean times this ratio, and idle if it is below the mean divided by it. */
   readonly hotRatio: number;
-  /** Of each node, from the first on: what fails together (PD's `location-labels`, here one label). None, or 0: it counts as everywhere. */
+  /**
+   * The zone of each node, with node i at index i - 1. The nodes of a zone may fail together (PD's `location-labels`, with a single label).
+   * A node whose zone is 0 or missing never counts as being in a different zone than another node.
+   */
   readonly zones: readonly number[];
 }
 
-/** Who decides. */
+/** The schedulers that propose operators, in the order in which they run. */
 export const SCHEDULERS = ['repair', 'balance-leader', 'balance-region', 'hot-region'] as const;
 export type Scheduler = (typeof SCHEDULERS)[number];
 
@@ -67,7 +73,7 @@ export const PD_RULES: PlacementRules = {
   zones: [],
 };
 
-/** The same formulas, measured in election timeouts, with tolerances for few regions. */
+/** Returns the lab's parameters. Their times are scaled to the cluster's timeouts, and their limits suit a small number of regions. */
 export function labRules({
   tick,
   electionTick,

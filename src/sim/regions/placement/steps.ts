@@ -1,8 +1,10 @@
-/** The steps in which members and leadership move, each read off what the region has reported: so a step that is asked for twice is done once. */
+/**
+ * The steps by which replicas and leadership move. The next step is derived from the region's report, so a repeated request does no harm.
+ */
 import type { NodeId } from '#raft';
 import type { RegionReport } from './reports.ts';
 
-/** Each part only where there is one: who is to be a voter, who to go, who to lead. */
+/** An operator's goal: a node that becomes a voter, a node that loses its replica, or a node that becomes the leader. Each is optional. */
 export interface OperatorGoal {
   readonly add?: NodeId;
   readonly remove?: NodeId;
@@ -12,20 +14,23 @@ export interface OperatorGoal {
 const PLACEMENT_STEPS = ['learner', 'snapshot', 'promote', 'transfer', 'votes', 'joint', 'remove'] as const;
 export type StepName = (typeof PLACEMENT_STEPS)[number];
 
-/** `node`: who is added, promoted, removed or leads next; 0 where a joint configuration is left, or nobody can lead. */
+/**
+ * `node` is the node that the step adds, promotes, removes or makes the leader. It is 0 for leaving a joint configuration, and for a
+ * transfer that no node can accept.
+ */
 export interface OperatorStep {
   readonly name: StepName;
   readonly node: NodeId;
 }
 
-/** All that may be needed, in their order. */
+/** Returns all the steps that a goal may need, in order. */
 export function stepsOf({ add, remove, lead }: OperatorGoal): readonly StepName[] {
   if (lead !== undefined) return ['transfer'];
   if (add === undefined) return remove === undefined ? ['joint'] : ['transfer', 'remove'];
   return remove === undefined ? ['learner', 'snapshot', 'promote'] : ['learner', 'snapshot', 'transfer', 'votes', 'joint', 'remove'];
 }
 
-/** What comes next; undefined: the goal is reached. `canLead`: the node is there to take over. */
+/** Returns the next step, or undefined if the goal has been reached. `canLead` tells whether a node may take over as the leader. */
 export function nextStep(
   region: RegionReport,
   { add, remove, lead }: OperatorGoal,
@@ -38,22 +43,24 @@ export function nextStep(
   const isMember = (node: NodeId) => voters.includes(node) || learners.includes(node);
   if (add !== undefined && !isMember(add)) return { name: 'learner', node: add };
   if (add !== undefined && pending.includes(add)) return { name: 'snapshot', node: add };
-  const isOwed = add !== undefined && !voters.includes(add);
-  if (remove === undefined) return isOwed ? { name: 'promote', node: add } : undefined;
+  const needsPromotion = add !== undefined && !voters.includes(add);
+  if (remove === undefined) return needsPromotion ? { name: 'promote', node: add } : undefined;
   if (leader === remove) {
     return { name: 'transfer', node: voters.find((node) => node !== remove && !pending.includes(node) && canLead(node)) ?? 0 };
   }
-  if (isOwed) return { name: voters.includes(remove) ? 'votes' : 'promote', node: add };
+  if (needsPromotion) return { name: voters.includes(remove) ? 'votes' : 'promote', node: add };
   return isMember(remove) ? { name: 'remove', node: remove } : undefined;
 }
 
-/** Who votes once it is done. */
+/** Returns the region's voters after a step. */
 export function votersAfter({ conf: { voters } }: RegionReport, { name, node }: OperatorStep, { remove }: OperatorGoal): readonly NodeId[] {
   const stay = name === 'votes' || name === 'remove' ? voters.filter((voter) => voter !== remove) : voters;
   return name === 'votes' || name === 'promote' ? [...stay, node] : stay;
 }
 
-/** By how much the goal itself has raised the count of membership changes so far; more than that is the work of somebody else. */
+/**
+ * Returns how far the operator's own steps have raised the region's count of membership changes. Any further increase has another cause.
+ */
 export function changesBy({ conf: { voters, votersOutgoing, learners } }: RegionReport, { add, remove }: OperatorGoal): number {
   const isThere = add !== undefined && (voters.includes(add) || learners.includes(add));
   const hasVote = add !== undefined && voters.includes(add);

@@ -1,4 +1,4 @@
-/** What can be seen of placement in a frame. */
+/** The state of the placement driver that a frame shows. */
 import type { PlacementReach } from '../../command.ts';
 import type { EndedOperator, Operator, SchedulerRefusal } from './operator.ts';
 import type { KnownMachine } from './reports.ts';
@@ -8,11 +8,12 @@ export interface PlacementView {
   readonly reach: PlacementReach;
   readonly machines: readonly KnownMachine[];
   readonly operators: readonly Operator[];
-  /** The last few, newest last. */
+  /** The operators that finished most recently, oldest first. */
   readonly ended: readonly EndedOperator[];
-  /** Why each scheduler does nothing more now. */
+  /** The reason why each scheduler proposes no further operator at present. */
   readonly refusals: Readonly<Partial<Record<Scheduler, SchedulerRefusal>>>;
-  /** The numbers that it goes by, and PD's own. */
+  /** The parameters that the driver uses. */
   readonly rules: PlacementRules;
+  /** PD's default parameters, for comparison. */
   readonly standard: PlacementRules;
 }
