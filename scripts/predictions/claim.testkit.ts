@@ -1,7 +1,7 @@
 /** Helpers of the prediction tests: a checked claim, the future of a frame, and a catalogue that records the sentences it builds. */
 import type { Message, NodeId } from '#raft';
 import type { Frame, LocalRun, NodeView, VirtualTime } from '#sim';
-import { nodeOf, unborn } from '#sim';
+import { initialNodeView, nodeOf } from '#sim';
 import type { Catalogue } from '#view/text';
 import { EN } from '#view/text';
 
@@ -53,7 +53,7 @@ export function runFor(run: LocalRun, micros: VirtualTime): void {
 }
 
 export function view(frame: Frame, id: NodeId): NodeView {
-  return nodeOf(frame.nodes, id) ?? unborn(id);
+  return nodeOf(frame.nodes, id) ?? initialNodeView(id);
 }
 
 export function receives(id: NodeId, fits: (message: Message) => boolean = () => true): FrameTest {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_SETUP, type Frame, unborn } from '#sim';
+import { DEFAULT_SETUP, type Frame, initialNodeView } from '#sim';
 import { RecordedSession } from './recorded-session.ts';
 
 const SECOND = 1_000_000;
@@ -7,7 +7,7 @@ const SECOND = 1_000_000;
 /** One node that becomes leader after two hours, and is followed by nothing for one more. */
 function recorded() {
   let tick: (realMillis: number) => void = () => undefined;
-  const view = { ...unborn(1), health: 'up', incarnation: 1 } as const;
+  const view = { ...initialNodeView(1), health: 'up', incarnation: 1 } as const;
   const frame = (number: number, time: number, state: 'StateFollower' | 'StateLeader'): Frame => ({
     number,
     time,

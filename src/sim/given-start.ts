@@ -41,15 +41,15 @@ function volatileStateOf({ commit, entries, leader }: GivenRow, node: NodeId, no
 }
 
 /** The node before its start. One that is down looks as if it had crashed. */
-export function givenView(unborn: NodeView, { hardState, entries, snapshot: index = 0 }: GivenDisk, isDown: boolean): NodeView {
+export function givenView(initialNodeView: NodeView, { hardState, entries, snapshot: index = 0 }: GivenDisk, isDown: boolean): NodeView {
   const last = { term: entries.at(-1)?.term ?? 0, index: entries.length };
   const snapshot = { term: entries[index - 1]?.term ?? 0, index };
   return {
-    ...unborn,
+    ...initialNodeView,
     ...hardState,
     incarnation: isDown ? 1 : 0,
     stable: last.index,
-    durable: { ...unborn.durable, ...hardState, last, snapshot },
+    durable: { ...initialNodeView.durable, ...hardState, last, snapshot },
     log: { snapshot, buffer: entries.slice(index), length: entries.length - index },
   };
 }

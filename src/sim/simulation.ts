@@ -32,7 +32,7 @@ import { EtcdNetwork } from './variants/etcd-network.ts';
 import { Modes } from './variants/modes.ts';
 import { latestExchange } from './variants/raftexample.ts';
 import { RegionNetwork } from './variants/region-network.ts';
-import type { Shared, SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';
+import type { SharedResources, SimEvent, SimulationOptions, Upcoming, World } from './world-types.ts';
 
 /**
  * Owns the cluster's state and its safety monitors, and calls the loop's steps in order.
@@ -50,7 +50,7 @@ export class Simulation extends SimulationBase implements World {
   readonly #etcd: EtcdVariant | undefined;
 
   /** `shared` is only for a region, which is one of several Raft groups on the same machines. */
-  constructor(setup: ClusterSetup, seed: number, options: SimulationOptions = {}, shared?: Shared) {
+  constructor(setup: ClusterSetup, seed: number, options: SimulationOptions = {}, shared?: SharedResources) {
     const queue = new EventQueue();
     const network = createNetwork(setup, seed, queue, shared);
     const cluster = new ClusterState(setup, seed, options, { queue, network, shared, begins: setup.etcd ? isForShell : shared?.begins });
@@ -142,7 +142,7 @@ export class Simulation extends SimulationBase implements World {
   }
 }
 
-function createNetwork(setup: ClusterSetup, seed: number, queue: EventQueue, shared: Shared | undefined): Network {
+function createNetwork(setup: ClusterSetup, seed: number, queue: EventQueue, shared: SharedResources | undefined): Network {
   if (shared?.pipes !== undefined) return new RegionNetwork(setup, seed, queue, shared.pipes);
   return setup.etcd ? new EtcdNetwork(setup, seed, queue) : new Network(setup, seed, queue);
 }

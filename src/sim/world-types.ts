@@ -4,7 +4,7 @@ import type { NodeId } from '#raft';
 import type { Command, FrameNumber, VirtualTime } from './command.ts';
 import type { Cost } from './cost.ts';
 import type { Frame, FrameEvent, NodeView } from './frame.ts';
-import type { Begins } from './loop/agenda.ts';
+import type { CreatesReplica } from './loop/agenda.ts';
 import type { DiskClock } from './loop/machine.ts';
 import type { Finding } from './monitors/monitor.ts';
 import type { Pipes } from './variants/region-network.ts';
@@ -27,14 +27,14 @@ export interface Upcoming {
 }
 
 /** What one group shares with the others on the same machines: the count of frames, disks and pipes. */
-export interface Shared {
+export interface SharedResources {
   /** Number of the newest frame of the whole run. */
   head(): FrameNumber;
   disk(node: NodeId): DiskClock | undefined;
   /** It comes to life where a split is applied, not at the beginning. */
   readonly isUnborn?: boolean;
   /** Where members come and go. */
-  readonly begins?: Begins | undefined;
+  readonly begins?: CreatesReplica | undefined;
   /** What is wrong between groups with one member after an event. */
   readonly watch?: ((before: NodeView | undefined, after: NodeView) => readonly Finding[]) | undefined;
   readonly pipes: Pipes;

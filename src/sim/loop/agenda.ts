@@ -16,7 +16,7 @@ import type { Machine } from './machine.ts';
  */
 type Fate = 'event' | 'stale' | 'passes';
 
-export type Begins = (machine: Machine, message: Message) => boolean;
+export type CreatesReplica = (machine: Machine, message: Message) => boolean;
 
 export class Agenda {
   private readonly queue: EventQueue;
@@ -24,9 +24,9 @@ export class Agenda {
   private readonly calls: Calls;
   private readonly machines: readonly Machine[];
   /** A message that a machine takes though it has no process: one comes to be with it. */
-  private readonly createsReplica: Begins | undefined;
+  private readonly createsReplica: CreatesReplica | undefined;
 
-  constructor(queue: EventQueue, network: Network, calls: Calls, machines: readonly Machine[], begins?: Begins) {
+  constructor(queue: EventQueue, network: Network, calls: Calls, machines: readonly Machine[], begins?: CreatesReplica) {
     this.queue = queue;
     this.network = network;
     this.calls = calls;

@@ -6,7 +6,7 @@ import type { Frame } from '../frame.ts';
 import type { Network } from '../network/network.ts';
 import { type ClusterSetup, foundingIds, isMember, LIMITS, nodeConfig } from '../setup.ts';
 import { STREAM, streamSeed } from '../streams.ts';
-import type { Shared, SimulationOptions } from '../world-types.ts';
+import type { SharedResources, SimulationOptions } from '../world-types.ts';
 import { Agenda } from './agenda.ts';
 import { Calls } from './calls.ts';
 import type { EventQueue } from './event-queue.ts';
@@ -23,9 +23,9 @@ interface Parts {
   readonly queue: EventQueue;
   readonly network: Network;
   /** Selects the messages that a machine accepts although its node is down. A plain machine accepts none. */
-  readonly begins: Shared['begins'];
+  readonly begins: SharedResources['begins'];
   /** Set only if the cluster shares its machines with other Raft groups. */
-  readonly shared: Shared | undefined;
+  readonly shared: SharedResources | undefined;
 }
 
 /**
@@ -47,7 +47,7 @@ export class ClusterState {
   readonly calls: Calls;
   readonly machines: Machine[] = [];
   readonly waitingCommands: WaitingCommand[] = [];
-  readonly shared: Shared | undefined;
+  readonly shared: SharedResources | undefined;
   frame: Frame;
   /** The number of frames that this cluster has made. It is lower than the frame's number if other Raft groups make frames too. */
   framesMade = 0;

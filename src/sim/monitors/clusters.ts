@@ -5,7 +5,7 @@
 import type { DataIdentity, NodeInput, NodeOutput } from '#node';
 import type { NodeId } from '#raft';
 import type { NodeView } from '../frame.ts';
-import { unborn } from '../loop/machine.ts';
+import { initialNodeView } from '../loop/machine.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { Finding, ViewOf } from './monitor.ts';
 import { Monitors } from './monitors.ts';
@@ -53,7 +53,7 @@ export class Clusters {
     const isShellEvent = before.health !== 'up' && input.type !== 'start' && input.type !== 'disk';
     const cluster = this.current[after.id]?.cluster;
     if (cluster === undefined || isShellEvent) return NO_FINDINGS;
-    const findings = cluster.monitors.check(hasMoved ? unborn(after.id) : before, after, input, output);
+    const findings = cluster.monitors.check(hasMoved ? initialNodeView(after.id) : before, after, input, output);
     // Raft gives equal tables only to members that start from equal ones.
     return cluster.backups.size > 1 ? findings.filter(({ property }) => property !== 'same-table') : findings;
   }

@@ -121,7 +121,7 @@ export class GroupSimulation extends Simulation {
     for (const { id, faults } of nodes) {
       const machine = this.machine(id);
       if (machine.view.faults.tickPerMille !== faults.tickPerMille) machine.setClock(faults.tickPerMille, time);
-      machine.suffer(faults);
+      machine.setFaults(faults);
     }
   }
 

@@ -6,7 +6,7 @@ import type { Frame } from '../frame.ts';
 import { hashTogether } from '../loop/frame-hash.ts';
 import { changeFrame } from '../network/flight-list.ts';
 import type { ClusterSetup } from '../setup.ts';
-import type { Shared, SimEvent, SimulationOptions } from '../world-types.ts';
+import type { SharedResources, SimEvent, SimulationOptions } from '../world-types.ts';
 import type { Component, ComponentClass, ComponentHost, ComponentViews } from './component.ts';
 import type { Plan } from './groups.ts';
 import { GroupsWithEpochs } from './groups-with-epochs.ts';
@@ -63,11 +63,11 @@ export class GroupsWithComponents extends GroupsWithEpochs {
   }
 
   /** Adds the components' checks to the monitors. The base constructor calls this, so `components` is read only inside `watch`. */
-  protected override crossRegionHooks(options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
+  protected override crossRegionHooks(options: SimulationOptions): Pick<SharedResources, 'begins' | 'watch'> {
     const shared = super.crossRegionHooks(options);
     const { watch: watchRegions } = shared;
     if (watchRegions === undefined) return shared;
-    const watch: Shared['watch'] = (before, after) => {
+    const watch: SharedResources['watch'] = (before, after) => {
       const findings = before === undefined ? [] : this.components.flatMap((component) => component.findings?.(before) ?? []);
       return [...watchRegions(before, after), ...findings];
     };

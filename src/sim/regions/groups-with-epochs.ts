@@ -9,7 +9,7 @@ import { lastIndexOf } from '../log-view.ts';
 import type { DiskClock } from '../loop/machine.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import { type ClusterSetup, isThere, type Keys, LIMITS } from '../setup.ts';
-import type { Shared, SimEvent, SimulationOptions, Upcoming } from '../world-types.ts';
+import type { SharedResources, SimEvent, SimulationOptions, Upcoming } from '../world-types.ts';
 import { isOlder, type PendingRetry, RegionClients, type RoutedRequest } from './clients.ts';
 import { type Group, ManyGroups, type Plan, type Turn } from './groups.ts';
 import { hasGap, KeyRangeMonitor } from './monitor-key-ranges.ts';
@@ -59,9 +59,9 @@ export class GroupsWithEpochs extends ManyGroups {
     return frame;
   }
 
-  protected override crossRegionHooks({ watched }: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
+  protected override crossRegionHooks({ watched }: SimulationOptions): Pick<SharedResources, 'begins' | 'watch'> {
     const borders = new KeyRangeMonitor();
-    const watch: Shared['watch'] = (before, after) => {
+    const watch: SharedResources['watch'] = (before, after) => {
       const found = borders.check(before, after, after.member === before?.member ? NO_OTHER_REGIONS : this.infosOn(after.id));
       const isUncovered = this.checkForGap(after);
       this.needsGapCheck ||= after.incarnation !== before?.incarnation || after.member?.info !== before.member?.info;

@@ -14,7 +14,7 @@ import { type DiskClock, OwnDisk } from '../loop/machine.ts';
 import { leaderOf } from '../role.ts';
 import { type ClusterSetup, foundingKeys, isMember, type Keys, LIMITS, nodeConfig, regionOfKey, regionSetup } from '../setup.ts';
 import { STREAM, streamSeed } from '../streams.ts';
-import type { Shared, SimEvent, SimulationOptions, Upcoming, World } from '../world-types.ts';
+import type { SharedResources, SimEvent, SimulationOptions, Upcoming, World } from '../world-types.ts';
 import { GroupSimulation } from './group-simulation.ts';
 import { seenFrom } from './region-frame.ts';
 import { SharedDisk, SharedPipes } from './shared.ts';
@@ -53,7 +53,7 @@ export class ManyGroups implements World {
   protected readonly groups: Group[];
   private readonly seed: number;
   private readonly options: SimulationOptions;
-  private readonly shared: Shared;
+  private readonly shared: SharedResources;
   protected readonly pipes: SharedPipes;
   private readonly disks = new Map<NodeId, DiskClock>();
   private readonly acts: { readonly command: Command; readonly at: VirtualTime }[] = [];
@@ -85,7 +85,7 @@ export class ManyGroups implements World {
   }
 
   /** Returns the callbacks that need to see all regions. Regions without epochs have none. */
-  protected crossRegionHooks(_options: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {
+  protected crossRegionHooks(_options: SimulationOptions): Pick<SharedResources, 'begins' | 'watch'> {
     return {};
   }
 

@@ -3,7 +3,7 @@ import type { RegionInfo } from '#node';
 import type { ConfChangeSingle } from '#raft';
 import type { Command } from '../command.ts';
 import type { NodeView } from '../frame.ts';
-import { unborn } from '../loop/machine.ts';
+import { initialNodeView } from '../loop/machine.ts';
 import { DEFAULT_SETUP } from '../setup.ts';
 import { hasGap, KeyRangeMonitor } from './monitor-key-ranges.ts';
 import { placementFindings } from './monitor-placement.ts';
@@ -20,7 +20,7 @@ const INFO: RegionInfo = { region: 1, from: 'a', to: 'm', epoch: { members: 3, k
 
 function knowing(info: RegionInfo, pairs: readonly string[] = []): NodeView {
   const member = { info, life: 0, isGone: false };
-  return { ...unborn(1), health: 'up', incarnation: 1, member, pairs: new Map(pairs.map((key) => [key, '1'])) };
+  return { ...initialNodeView(1), health: 'up', incarnation: 1, member, pairs: new Map(pairs.map((key) => [key, '1'])) };
 }
 
 test.each<[what: string, before: NodeView, after: NodeView, others: readonly RegionInfo[], broken: readonly string[]]>([
@@ -55,8 +55,8 @@ test.each<[what: string, operators: readonly Operator[], command: Command, isFou
   ['two operators for a region', [operator(1), operator(1, 'hot-region')], change('ConfChangeAddNode', 4), true],
   ['more operators than allowed', [operator(1, 'hot-region'), operator(2, 'hot-region')], change('ConfChangeAddNode', 4), true],
 ])('a step of placement: %s', (_what, operators, command, isFound) => {
-  const conf = { ...unborn(1).conf, voters: [1, 2, 3] };
-  const found = placementFindings({ operators, machines: heard }, labRules(DEFAULT_SETUP), command, { ...unborn(1), conf });
+  const conf = { ...initialNodeView(1).conf, voters: [1, 2, 3] };
+  const found = placementFindings({ operators, machines: heard }, labRules(DEFAULT_SETUP), command, { ...initialNodeView(1), conf });
   expect(found.map(({ property }) => property)).toEqual(isFound ? ['careful-placement'] : []);
 });
 

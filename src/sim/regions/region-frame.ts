@@ -1,7 +1,7 @@
 /** Presents a frame of many regions as the frame of one region, so that the views of a single Raft group can show that region. */
 
 import type { Frame, FrameEvent } from '../frame.ts';
-import { unborn } from '../loop/machine.ts';
+import { initialNodeView } from '../loop/machine.ts';
 import { changeFrame, storedFlights, toFrame } from '../network/flight-list.ts';
 
 const NO_FACTS: Frame['facts'] = [];
@@ -56,5 +56,5 @@ function elsewhere({ number, regions }: Together, otherwise: FrameEvent): FrameE
 function emptyRegionFrame({ nodes, links, hash }: Frame): Frame {
   const event = { type: 'origin' } as const;
   const none = { flights: [], calls: [], facts: NO_FACTS, violations: [] };
-  return { number: 0, time: 0, event, nodes: nodes.map(({ id }) => unborn(id)), links, hash, ...none };
+  return { number: 0, time: 0, event, nodes: nodes.map(({ id }) => initialNodeView(id)), links, hash, ...none };
 }

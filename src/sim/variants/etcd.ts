@@ -60,10 +60,10 @@ export class EtcdVariant {
     const hasExited = machine.view.health === 'down' && host !== undefined && (before.health === 'up' || before.hasExited);
     if (hasExited) machine.view = { ...machine.view, hasExited };
     // An `etcd` command can put a new member on a machine whose disk was lost.
-    if (machine.view.faults.lost && machine.view.health === 'up') machine.suffer({ lost: false });
+    if (machine.view.faults.lost && machine.view.health === 'up') machine.setFaults({ lost: false });
     // Raft promises nothing once members of different clusters take each other for peers.
     const isRaftMessage = input?.type === 'message' && input.message.type !== 'gRPC';
-    if (isRaftMessage && this.#monitors.areConfused(id, input.message.from)) machine.suffer({ beyondModel: true });
+    if (isRaftMessage && this.#monitors.areConfused(id, input.message.from)) machine.setFaults({ beyondModel: true });
   }
 }
 

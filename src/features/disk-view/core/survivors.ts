@@ -1,5 +1,5 @@
 /** The state that a restart would recover after a power failure. Recovery itself computes it, and ordinary records then extend the result. */
-import { believed, foreignDisk, logFailure, type NodeConfig, type NodeFailure } from '#node';
+import { foreignDisk, logFailure, type NodeConfig, type NodeFailure, withIndexLimit } from '#node';
 import type { Entry, EntryId, HardState, Rules } from '#raft';
 import { type Disk, type GroupLog, type RecordContent, recover, SharedLog } from '#wal';
 
@@ -42,7 +42,7 @@ export function recoverSurvivors(disk: Disk, { id, segmentBytes }: NodeConfig, r
   const copy = disk.afterCrash({ keep: 0, tornBytes: 0 });
   const found = isShared
     ? SharedLog.open(copy, { segmentBytes, rules, metadata: undefined })
-    : believed(recover(copy, { segmentBytes, rules }));
+    : withIndexLimit(recover(copy, { segmentBytes, rules }));
   if (!found.ok) return found.failure.kind === 'no-log' ? NO_SURVIVORS : { ...NO_SURVIVORS, failure: logFailure(found.failure) };
   if ('log' in found) return { logs: new Map(found.log.regions().map((region) => [region, linked(found.log.of(region))])) };
   const failure = foreignDisk(id, found.metadata);

@@ -1,5 +1,5 @@
 /** The opened log of a real member as a run that can be stepped through, with a frame for each entry. */
-import { type ClusterSetup, DEFAULT_SETUP, type Frame, unborn } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP, type Frame, initialNodeView } from '#sim';
 import type { MemberContext, RealLog, RealRun, Step } from '../core/index.ts';
 import type { RealLogText } from '../text/index.ts';
 import { askedText, idText } from './real-log.ts';
@@ -89,7 +89,7 @@ export function recordingOf(
 
 const EMPTY_FRAME = {
   event: { type: 'line', node: 1 },
-  nodes: [unborn(1)],
+  nodes: [initialNodeView(1)],
   flights: [],
   links: [],
   calls: [],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Command } from '../../command.ts';
 import type { Frame, NodeView } from '../../frame.ts';
 import { LocalRun } from '../../local-run.ts';
-import { unborn } from '../../loop/machine.ts';
+import { initialNodeView } from '../../loop/machine.ts';
 import { leaderOf } from '../../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../../setup.ts';
 import { placementFindings } from '../monitor-placement.ts';
@@ -94,7 +94,7 @@ test('under random faults, with splits and moves by others, what placement does 
 const change = (changes: (Command & { type: 'conf-change' })['changes']): Command => {
   return { type: 'conf-change', node: 1, changes, transition: 'ConfChangeTransitionAuto', v1: false };
 };
-const LEADER: NodeView = { ...unborn(1), conf: { ...unborn(1).conf, voters: [1, 2, 3] } };
+const LEADER: NodeView = { ...initialNodeView(1), conf: { ...initialNodeView(1).conf, voters: [1, 2, 3] } };
 
 test.each<[what: string, command: Command, silent: readonly number[], regions: readonly number[], broken: number]>([
   ['all is well', change([{ type: 'ConfChangeRemoveNode', nodeId: 2 }]), [2], [1], 0],

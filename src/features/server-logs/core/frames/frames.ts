@@ -1,5 +1,5 @@
 /** An observed run in the form of a simulated one. What lines cannot tell stays as in a node that has never started. */
-import { type Flight, type Frame, type FrameEvent, type NodeView, unborn } from '#sim';
+import { type Flight, type Frame, type FrameEvent, initialNodeView, type NodeView } from '#sim';
 import type { Place } from '../facts.ts';
 import { roundedLineTest } from '../precision.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
@@ -86,7 +86,7 @@ function nodesAtFirst(run: ObservedRun): readonly NodeView[] {
   const shown = shownMembers(run);
   const voters = shown.flatMap((member, i) => (run.voters[0]?.voters.has(member) ? i + 1 : []));
   return shown.map((_, i) => {
-    const view = unborn(i + 1);
+    const view = initialNodeView(i + 1);
     return { ...view, conf: { ...view.conf, voters } };
   });
 }
