@@ -1,31 +1,31 @@
-/** How far the clocks of the members differ: votes are an exchange as in NTP, and bound it on both sides. */
+/** Estimates how far the members' clocks differ. As in NTP, a vote request and its response bound the offset from both sides. */
 import type { Fact, FactOf, MemberId } from './facts.ts';
 import type { Member, Members } from './members.ts';
 import { historiesOf } from './recoveries.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from './time.ts';
 
 export interface Clock {
-  /** How far it is ahead of true time, as far as anybody can know: most clocks are taken to be right. */
+  /** How far the clock is ahead of the reference, which is the median clock of the cluster. */
   readonly ahead: Micros;
-  /** `ahead` is wrong by at most this much. Infinite: nothing ties this member to the others. */
+  /** The greatest possible error of `ahead`. It is infinite if no line relates this clock to another member's. */
   readonly error: Micros;
-  /** Part of it that is no wrong clock: its lines have another time zone, or no year. */
+  /** The part of `ahead` that a different time zone or a missing year explains. It is a multiple of 15 minutes. */
   readonly zone: Micros;
 }
 
-/** `to`'s clock is ahead of `from`'s by this much. */
+/** How far a second clock is ahead of a first one, and the greatest possible error of that value. */
 interface Offset {
   readonly ahead: Micros;
   readonly error: Micros;
 }
 
 const QUARTER = 15 * MINUTE;
-/** Clocks that are kept right over a network differ by so much: nobody's lines are moved for it. */
+/** Synchronized clocks differ by up to this much, so a smaller offset is not corrected. */
 const RIGHT = 10 * MILLISECOND;
-/** How far two members may be apart in hearing of a new leader. */
+/** The longest time that is assumed to pass between two members learning of the same leader. */
 const GUESS = 10 * SECOND;
 
-/** Clocks in the order of the members. */
+/** Returns each member's clock, in the order of `members.all`. */
 export function clocksOf(members: Members): readonly Clock[] {
   const offsets = offsetsBetween(members);
   const clocks = members.all.map((): Clock => ({ ahead: 0, error: Number.POSITIVE_INFINITY, zone: 0 }));
@@ -33,7 +33,8 @@ export function clocksOf(members: Members): readonly Clock[] {
   for (const first of open) {
     const group = reachedFrom(first, members.all.length, offsets);
     if (group.length === 1) continue;
-    // What most agree on: the middle one, so that one wrong clock moves nobody else's lines. A time zone that is named is right.
+    // The median clock is the reference, so that one wrong clock does not shift the other members' lines. Logs that state their time zone
+    // are preferred.
     const zoned = group.filter(({ member }) => members.all[member]?.hasZone);
     const sorted = [...(zoned.length > 0 ? zoned : group)].sort((a, b) => a.ahead - b.ahead);
     const middle = sorted[Math.floor((sorted.length - 1) / 2)]?.member ?? first;
@@ -46,7 +47,7 @@ export function clocksOf(members: Members): readonly Clock[] {
 }
 
 function clockOf(ahead: Micros, error: Micros): Clock {
-  // An offset within its error may be none.
+  // An offset that is smaller than its error may really be zero.
   if (Math.abs(ahead) <= Math.max(error, RIGHT)) return { ahead: 0, error, zone: 0 };
   const zone = QUARTER * Math.round(ahead / QUARTER);
   return { ahead: Math.abs(ahead - zone) <= error ? zone : ahead, error, zone };
@@ -56,7 +57,7 @@ interface Reached extends Offset {
   readonly member: number;
 }
 
-/** From member to member by the smallest sum of errors. */
+/** Returns the offset from `first` of every member that it is connected to, along the path with the least total error (Dijkstra). */
 function reachedFrom(first: number, size: number, offsets: ReadonlyMap<string, Offset>): readonly Reached[] {
   const near = new Map<number, Reached>([[first, { member: first, ahead: 0, error: 0 }]]);
   const group = new Map<number, Reached>();
@@ -81,7 +82,7 @@ function nearest(near: ReadonlyMap<number, Reached>): Reached | undefined {
   );
 }
 
-/** The best that is known of each two members, both ways. */
+/** Returns the most precise offset for each pair of members, in both directions. A key holds the two members' indexes. */
 function offsetsBetween(members: Members): ReadonlyMap<string, Offset> {
   const numberOf = new Map(members.all.map((member, i) => [member, i]));
   const offsets = new Map<string, Offset>();
@@ -97,7 +98,7 @@ function offsetsBetween(members: Members): ReadonlyMap<string, Offset> {
     const from = members.of(asked?.by ?? '');
     const to = members.of(answered?.by ?? '');
     if (!asked || !answered || !heard || from === undefined || to === undefined) continue;
-    // The answer was written between the question and its arrival: so far apart the clocks can be at least, and at most.
+    // The voter logged its vote after the request was sent and before the response arrived, which bounds the offset.
     const least = answered.at - (heard.at + heard.precision);
     const most = answered.at + answered.precision - asked.at;
     note(numberOf.get(from) ?? 0, numberOf.get(to) ?? 0, { ahead: (least + most) / 2, error: (most - least) / 2 });
@@ -106,7 +107,10 @@ function offsetsBetween(members: Members): ReadonlyMap<string, Offset> {
   return offsets;
 }
 
-/** Where no votes tie two members together, and a time zone is not named: both say when they began to follow the same leader. */
+/**
+ * Estimates time zone differences from the times at which two members began to follow the same leader in the same term. It skips pairs
+ * whose logs both state their zone.
+ */
 function zonesBetween({ all }: Members): readonly (readonly [from: number, to: number, zone: Micros])[] {
   const times = all.map(({ facts }) => {
     const first = new Map<string, Micros>();
@@ -126,12 +130,15 @@ function zonesBetween({ all }: Members): readonly (readonly [from: number, to: n
   );
 }
 
-/** Answers to one member that are compared: a clock that is wrong is so all the time. */
+/** The most vote responses that are examined in one history of a member. The offset is assumed to be constant, so more add little. */
 const ENOUGH = 20_000;
 
 type Lines = ReadonlyMap<string, Fact | null>;
 
-/** The lines of each request that was answered, by who asks whom in which term. Null: there is more than one, and nobody knows which belong together. */
+/**
+ * Returns the three lines of each vote whose response arrived, keyed by candidate, voter and term. A value is null if several lines have
+ * the same key, because they cannot be paired.
+ */
 function linesOfVotes({ all }: Members): { readonly asked: Lines; readonly answered: Lines; readonly heard: Lines } {
   const heard = new Map<string, Fact | null>();
   const [asked, answered] = [new Map<string, Fact | null>(), new Map<string, Fact | null>()];
@@ -151,7 +158,7 @@ function linesOfVotes({ all }: Members): { readonly asked: Lines; readonly answe
     for (const fact of facts) {
       if (fact.by === undefined || (fact.type !== 'asked' && fact.type !== 'answered')) continue;
       const question = questionOf(fact, fact.by, history);
-      // Who is cut off asks a million times in vain.
+      // Keep only answered requests, because an isolated member may log millions of others.
       if (heard.has(question)) note(fact.type === 'asked' ? asked : answered, question, fact);
     }
   }
@@ -163,7 +170,7 @@ function questionOf(fact: FactOf<'asked' | 'answered' | 'heard'>, by: MemberId, 
   return `${candidate} ${voter} ${fact.term} ${fact.pre} ${history}`;
 }
 
-/** The member's lines by true time. */
+/** Returns the member with its clock's offset subtracted from all its times. */
 export function corrected(member: Member, { ahead }: Clock): Member {
   if (ahead === 0) return member;
   const move = (fact: Fact): Fact => ({

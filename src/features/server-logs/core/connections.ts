@@ -1,9 +1,10 @@
-/** What the others saw of a member: its connections, which close when its process ends. */
+/** Detects the end of a member's process from its peers' logs, which show its connections closing. */
 import type { Fact, FactOf } from './facts.ts';
 import { between, firstFrom } from './lists.ts';
 import type { Member, Members } from './members.ts';
 import { type Micros, SECOND } from './time.ts';
 
+/** A line in which the peer `writer` reports that its connection to a member was made or lost. */
 export interface ConnectionEvent {
   readonly writer: Member;
   readonly fact: FactOf<'link-lost' | 'link-made'>;
@@ -11,14 +12,14 @@ export interface ConnectionEvent {
 
 const ENDINGS = new Set<Fact['type']>(['removed-for-good', 'fatal', 'out-of-range', 'signal', 'closing']);
 
-/** Of each member, in the order of time. */
+/** Returns, for each member, the lines that its peers logged about their connections to it, in time order. */
 export function connectionEventsOf(members: Members): ReadonlyMap<Member, readonly ConnectionEvent[]> {
   const seen = new Map<Member, ConnectionEvent[]>(members.all.map((member) => [member, []]));
   for (const writer of members.all) {
     const ends = writer.facts.filter(({ type }) => ENDINGS.has(type));
     for (const fact of writer.facts) {
       if (fact.type !== 'link-lost' && fact.type !== 'link-made') continue;
-      // Who is ending itself sees all its connections close.
+      // A writer that is shutting down loses all its connections, which says nothing about its peers.
       if (between(ends, fact.at - SECOND, fact.at + SECOND, ({ at }) => at).length > 0) continue;
       const peer = members.of(fact.peer);
       if (peer !== undefined && peer !== writer) seen.get(peer)?.push({ writer, fact });
@@ -28,17 +29,20 @@ export function connectionEventsOf(members: Members): ReadonlyMap<Member, readon
   return seen;
 }
 
-/** The connections that a member's end has closed and that did not come back, after one more line. */
+/** Updates the list of connections that were closed from the member's side and not reopened, given the next event. */
 export function closedAfter(closed: readonly ConnectionEvent[], next: ConnectionEvent): readonly ConnectionEvent[] {
   const { fact, writer } = next;
   if (fact.type === 'link-made')
     return closed.some((each) => each.writer === writer) ? closed.filter((each) => each.writer !== writer) : closed;
-  // One of each writer proves it, however many there are.
+  // Keep one line for each peer, although a peer has several connections.
   const isNew = (fact.why === 'ended' || fact.why === 'reset') && closed.every((each) => each.writer !== writer);
   return isNew ? [...closed, next] : closed;
 }
 
-/** Most of those who were connected say so: one alone may have been removed, or have closed it itself. The dead say nothing. */
+/**
+ * Returns whether most of the peers that were still running saw the member close its connections. One peer is not enough, because it may
+ * have been removed or have closed the connection itself.
+ */
 export function isGone(closed: readonly ConnectionEvent[], seen: readonly ConnectionEvent[]): boolean {
   const at = closed[0]?.fact.at;
   if (at === undefined) return false;
@@ -47,7 +51,7 @@ export function isGone(closed: readonly ConnectionEvent[], seen: readonly Connec
   return 2 * new Set(ended.map(({ writer }) => writer)).size > witnesses.length;
 }
 
-/** Its process wrote something after that moment. If the next lines are those of a start or an exit, it was dead itself. */
+/** Returns whether the writer's process was still running at `at`. It was not if its next lines belong to a start or an exit. */
 function goesOn({ facts, moments }: Member, at: Micros): boolean {
   const next = firstFrom(moments, at, (moment) => moment);
   if (next === undefined) return moments.length === 0;

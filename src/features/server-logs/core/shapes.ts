@@ -1,7 +1,7 @@
-/** What each kind of fact is made of, for those who write facts down. The compiler holds the list complete. */
+/** The fields of each type of fact, for the code that encodes or anonymizes facts. The compiler checks that the table is complete. */
 import type { LinkTrouble, Role, Statement, TlsProblem } from './facts.ts';
 
-/** A list: one of these words. */
+/** The type of a field. A list of strings is an enumeration of the allowed values. */
 export type FieldKind = 'number' | 'flag' | 'id' | 'ids' | 'name' | 'address' | 'host' | 'text' | 'entry' | 'settings' | readonly string[];
 
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
@@ -12,7 +12,7 @@ type Shapes = {
   readonly [T in Statement['type']]: Readonly<Record<Exclude<keyof Extract<Statement, { readonly type: T }>, 'type'>, FieldKind>>;
 };
 
-/** New ones come last: links count the types by their place. */
+/** Add new types, fields and values at the end, because links identify them by their positions. */
 export const SHAPES = {
   role: { role: ROLES, term: 'number' },
   'raft-start': { term: 'number', commit: 'number', last: 'entry', isRestored: 'flag' },

@@ -1,4 +1,4 @@
-/** An observed run in one plain object, as scripts read it and as recorded incidents are described. */
+/** Summarizes an observed run as a plain object, for scripts and for comparison with the descriptions of recorded incidents. */
 import { rangeAt } from './diagnose/finding.ts';
 import { type DatedFinding, withLateLosses } from './late-losses.ts';
 import type { TimeRange } from './lifetimes.ts';
@@ -14,14 +14,14 @@ export function boundsOf(range: TimeRange | undefined): { readonly range?: Bound
   return range === undefined ? {} : { range: [range.from ? isoTime(range.from) : null, range.to ? isoTime(range.to) : null] };
 }
 
-/** Times as `2026-12-17T15:23:01.525Z`; null: not in these logs. */
+/** Times have the form `2026-12-17T15:23:01.525Z`, and are null if the logs do not show them. */
 export interface Summary {
-  /** `atSeconds`: of a lab, whose logs count from their beginning. */
+  /** `atSeconds` is set for a lab, whose times count from the start of its log. */
   readonly elections: readonly { t: string; atSeconds?: number; term: number; winner: string; votes: readonly string[] }[];
-  /** Times in which the cluster had no leader; not those in which only some members saw none. */
+  /** The periods in which the whole cluster had no leader. Periods in which only some members saw none are left out. */
   readonly leaderless: readonly { from: string; range?: Bounds; to: string | null }[];
   readonly restarts: readonly { member: string; gone: string; range?: Bounds; how: string; back: string | null }[];
-  /** The main one first. */
+  /** The codes of the findings, with the main one first. */
   readonly diagnosis: readonly string[];
 }
 

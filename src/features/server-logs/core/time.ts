@@ -1,6 +1,6 @@
-/** Times as logs write them, in microseconds since 1970 by the writer's clock; no platform clock and no regular expression. */
+/** Parses and formats log times, as microseconds since 1970 on the writer's clock. It uses neither `Date` nor regular expressions. */
 
-/** Microseconds. */
+/** A time or a duration in microseconds. */
 export type Micros = number;
 
 export const MILLISECOND = 1_000;
@@ -10,7 +10,7 @@ export const DAY = 1_440 * MINUTE;
 
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 
-/** Days from 1 January 1970 in the Gregorian calendar. */
+/** Returns the number of days since 1 January 1970 in the Gregorian calendar. */
 function daysSince1970(year: number, month: number, day: number): number {
   // Years begin in March, so that a leap day is the last one.
   const shifted = month <= 2 ? year - 1 : year;
@@ -29,7 +29,7 @@ function yearOf(at: Micros): number {
   return at >= startOf(guess + 1) ? guess + 1 : guess;
 }
 
-/** `2026-12-17T15:23:01.525Z`, as the truth blocks write it. */
+/** Formats a time as `2026-12-17T15:23:01.525Z`, rounded to the millisecond. */
 export function isoTime(at: Micros): string {
   const whole = Math.round(at / MILLISECOND) * MILLISECOND;
   const year = yearOf(whole);
@@ -45,7 +45,7 @@ export function isoTime(at: Micros): string {
 
 const isDigit = (code: number) => code >= 48 && code <= 57;
 
-/** A number of so many digits; -1: there is none. */
+/** Reads a number of exactly `count` digits, or returns -1 if the text has none there. */
 function digits(text: string, from: number, count: number): number {
   let value = 0;
   for (let i = from; i < from + count; i++) {
@@ -56,17 +56,19 @@ function digits(text: string, from: number, count: number): number {
   return value;
 }
 
-/** A time read from a text. One object serves millions of lines. */
+/** A timestamp parser that holds its latest result. One object is reused for millions of lines. */
 export class Stamp {
   at: Micros = 0;
   /** The true moment lies in [at, at + precision). */
   precision: Micros = 0;
   hasZone = false;
   hasYear = false;
-  /** Where the text goes on. */
+  /** The index of the first character after the timestamp. */
   end = 0;
 
-  /** Reads `2026-12-17T15:22:51.467Z`, `2026/12/17 15:22:53`, `Dec 17 15:23:22`, each with any fraction and zone. */
+  /**
+   * Reads `2026-12-17T15:22:51.467Z`, `2026/12/17 15:22:53` or `Dec 17 15:23:22`, with an optional fraction. The first two may have a zone.
+   */
   read(text: string, from: number): boolean {
     const code = text.charCodeAt(from);
     return isDigit(code) ? this.#dated(text, from) : this.#monthNamed(text, from);
@@ -92,7 +94,7 @@ export class Stamp {
     return true;
   }
 
-  /** The year is that of 1972, a leap year, until somebody knows better. */
+  /** Reads a time without a year. It uses the leap year 1972, so that 29 February is valid, until `withYear` replaces it. */
   #monthNamed(text: string, from: number): boolean {
     const month = MONTHS.indexOf(text.slice(from, from + 3));
     if (month < 0 || month % 3 !== 0 || text.charCodeAt(from + 3) !== 32) return false;
@@ -117,7 +119,7 @@ export class Stamp {
     this.hasZone = false;
   }
 
-  /** `.03824`: trailing zeros may be left out. Digits beyond microseconds are passed over. */
+  /** Reads a fraction such as `.03824`, whose trailing zeros may be omitted. Digits beyond microseconds are skipped. */
   #fraction(text: string, end: number, lacksPoint = false): void {
     this.end = end;
     const from = lacksPoint ? end - 1 : end;
@@ -134,7 +136,7 @@ export class Stamp {
     this.end = i;
   }
 
-  /** `Z`, `+05:30`, `+0530`, also after a space. */
+  /** Reads a zone such as `Z`, `+05:30` or `+0530`, which may follow a space. */
   #zone(text: string): void {
     const sign = text.charCodeAt(this.end) === 32 ? this.end + 1 : this.end;
     const code = text.charCodeAt(sign);
@@ -154,7 +156,7 @@ export class Stamp {
   }
 }
 
-/** A moment read without its year, in the last year that puts it before `latest`. */
+/** Moves a time that was read without a year into the last year in which it is not after `latest`. */
 export function withYear(at: Micros, latest: Micros): Micros {
   const inLeapYear = at - startOf(1972);
   const inYear = (year: number) => {

@@ -1,4 +1,4 @@
-/** The timeline of an incident: who led, and under it what each member was. */
+/** The timeline of an incident: a row for the leader, and below it a lane with each member's roles. */
 
 import { useMemo } from 'react';
 import { pointIn } from '#ui/controls/screen-matrix.ts';
@@ -10,7 +10,7 @@ import { LOGS_WORDS } from '../text/index.ts';
 import { type Bar, clockOf, lengthText, memberName, type TimelineDrawing, timelineDrawing } from '../view/index.ts';
 import styles from './timeline.module.css';
 
-/** Pixels. */
+/** The heights of the timeline's parts, in pixels. */
 const LEADING = 34;
 const LANE = 26;
 const GAP = 8;
@@ -19,7 +19,7 @@ const LETTER = letterWidth('wide', 12);
 
 interface TimelineProps {
   readonly report: Report;
-  /** The moment that is shown. */
+  /** The time that the cursor marks. */
   readonly now?: Micros;
   readonly onChoose: (at: Micros) => void;
 }

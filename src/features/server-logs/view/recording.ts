@@ -1,10 +1,10 @@
-/** The frames of an observed run with their sentences, as a run that can be looked at. */
+/** Turns the frames of an observed run into a recording that the stage can play, with a caption for each frame. */
 import { type ClusterSetup, DEFAULT_SETUP, type Frame } from '#sim';
 import type { Micros, ObservedFrame, ObservedFrames, Report, StepDescription } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 import { capitalized, fineClockOf, memberName } from './sentences.ts';
 
-/** What a frame tells, sentence by sentence. */
+/** Returns the sentences that describe a frame's event and its consequences. */
 export function frameText(
   text: IncidentText,
   { says, then = [] }: Pick<ObservedFrame, 'says'> & Partial<Pick<ObservedFrame, 'then'>>,
@@ -22,7 +22,7 @@ function sentenceOf(text: IncidentText, said: StepDescription): string {
   return line[what as keyof typeof line](who, other, term);
 }
 
-/** The time of a frame, with milliseconds only if its line gives them. */
+/** Formats the time of a frame, with milliseconds only if its line gives them. */
 export function frameTimeText(report: Report, begin: Micros, { time, isTimeRounded }: ObservedFrame): string {
   const exact = fineClockOf(report)(begin + time);
   return isTimeRounded ? exact.replace(/\.\d+/, '') : exact;
@@ -49,7 +49,7 @@ function cutsOf({ members, partitions }: Report, begin: Micros, frames: readonly
   });
 }
 
-/** `begin`: the moment at which time is 0. */
+/** Returns the recording. A frame's time counts from `begin`. */
 export function recordingOf(
   text: IncidentText,
   report: Report,
@@ -66,13 +66,13 @@ export function recordingOf(
       voters: members.length,
       latency: FLIGHT,
       jitter: 0,
-      // As in a node that has never started.
+      // Match the initial view of a node, so that no node appears to have a changed disk latency.
       flushLatency: 0,
       logs: {
         members,
         hasIndexes: isTrace,
         clock: (time) => clock(begin + time),
-        // Minutes are in sight beside it.
+        // A tick omits the hours and minutes, which are shown nearby.
         tick: (time) => clock(begin + time).slice(report.isLab ? 0 : 6),
       },
     },
@@ -84,6 +84,6 @@ export function recordingOf(
   };
 }
 
-/** A usual one in a data centre: it only sets the pace of play. */
+/** A typical latency within a data centre. It only sets the pace of playback. */
 const FLIGHT: Micros = 1_000;
 const CUT = { cut: true, hold: false, latency: FLIGHT, jitter: 0, loss: 0, duplicate: 0, reorder: false, drops: [], holds: [] };

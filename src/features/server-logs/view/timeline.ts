@@ -1,4 +1,4 @@
-/** The timeline of an incident: who led, and what each member was, by the clock; where nothing changes for long, time is shortened. */
+/** Computes the geometry of an incident's timeline: the leaders and each member's roles over time. Long quiet periods are compressed. */
 import { cumsum, pairs, type ScaleLinear, scaleLinear, sum } from 'd3';
 import type { Alarm, DurationRange, Micros, Report, Span } from '../core/index.ts';
 import { clockOf } from './sentences.ts';
@@ -6,38 +6,41 @@ import { clockOf } from './sentences.ts';
 export interface Bar {
   readonly x: number;
   readonly width: number;
-  /** `none`: there is no leader. */
+  /** The state that the bar shows. `none` means that the cluster has no leader. */
   readonly is: Span['is'] | 'none';
   readonly from: Micros;
   readonly to: Micros;
-  /** Who leads. */
+  /** The leader's label, in the row of leaders. */
   readonly leader?: string | undefined;
   readonly durationRange?: DurationRange | undefined;
 }
 
 export interface TimelineDrawing {
-  /** The time that the first sentence is about. */
+  /** The period of the main finding. */
   readonly about: Pick<Bar, 'x' | 'width'>;
   readonly leading: readonly Bar[];
-  /** In the order of the members. */
+  /** One lane for each member, in the report's order. */
   readonly lanes: readonly { readonly label: string; readonly bars: readonly Bar[] }[];
   /** One for each member of a partition. `lane` is the member's index. */
   readonly cuts: readonly (Pick<Bar, 'x' | 'width' | 'from' | 'to'> & { readonly lane: number; readonly peer: string | undefined })[];
   /** The alarms, each in the lane of the member that first reported it. */
   readonly alarms: readonly { readonly x: number; readonly lane: number; readonly at: Micros; readonly alarm: Alarm }[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
-  /** Where more time passes than is drawn. */
+  /** The x positions at which the axis is compressed. */
   readonly breaks: readonly number[];
   readonly xOf: (at: Micros) => number;
   readonly momentAt: (x: number) => Micros;
 }
 
-/** Pixels. What is shorter cannot be seen. */
+/** The width in pixels that each interval between two changes gets at least, if there is room. */
 const LEAST = 10;
+/** Bars that are narrower than this many pixels are not drawn. */
 const THINNEST = 0.7;
-/** No quiet time takes more of the width. */
+/** The share of the width to which a long quiet period is compressed, approximately. */
 const MOST_QUIET = 0.16;
+/** The approximate limit on the axis's points. */
 const MOST_MOMENTS = 400;
+/** The width of a time label in pixels, without and with the day. */
 const TICK = 66;
 const TICK_WITH_DAY = 104;
 
@@ -61,12 +64,12 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
   );
   const [begin = 0, end = begin] = about.map(axis);
   return {
-    // Of everything there is nothing to point at.
+    // A highlight that covers almost the whole timeline is left out.
     about: { x: begin, width: end - begin > 0.9 * width ? 0 : Math.max(0, end - begin) },
     leading: leadingBars.filter((each) => each.width >= THINNEST),
     lanes: members.map(({ label, isMissing, spans }) => {
       const seen = spans.map((span): Bar => ({ ...bar(span), is: span.is })).filter((each) => each.width >= THINNEST);
-      // Its own log would say so, too.
+      // A member without a log still gets the bars in which the others saw it lead.
       return { label, bars: isMissing ? [...seen, ...leadingBars.filter(({ leader }) => leader === label)] : seen };
     }),
     cuts: partitions.flatMap(({ members: side, from, to, peer }) => {
@@ -101,7 +104,7 @@ function axisOf({ from, to, members }: Report, turns: readonly Micros[], width: 
   return scaleLinear(moments, [0, ...cumsum(weights, (weight) => least + weight * scale)]).clamp(true);
 }
 
-/** Changes of the leader are written first, then the beginning and the end. */
+/** Returns time labels that do not overlap. The given times have priority over the timeline's start and end. */
 function ticksOf(report: Report, axis: Axis, turns: readonly Micros[], width: number): TimelineDrawing['ticks'] {
   const clock = clockOf(report);
   const ticks: { readonly x: number; readonly text: string }[] = [];

@@ -1,4 +1,4 @@
-/** Campaigns in vain of one member while another one led, and who heard them. */
+/** Diagnoses an isolated member or a cut link from a member's failed campaigns, and from which peers received its requests. */
 import type { FactOf } from '../facts.ts';
 import { between } from '../lists.ts';
 import type { Member } from '../members.ts';
@@ -22,13 +22,14 @@ import {
 
 type Campaign = FactOf<'campaign'>;
 
-/** A request that arrives leaves a line at once. */
+/** A voter logs a vote request within this time of the campaign. */
 const AT_ONCE = SECOND;
+/** The fewest consecutive campaigns that count as a series. */
 const ROW = 3;
-/** Campaigns whose answers are shown. */
+/** The most campaigns whose responses are quoted as proof. */
 const MOST_PROOF = 10;
 
-/** Campaigns between two leaders that the member heard. */
+/** Returns the member's series of campaigns. A series ends when the member restarts or follows a leader. */
 function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[])[] {
   const rows: Campaign[][] = [[]];
   let followed: Member | undefined;
@@ -40,7 +41,7 @@ function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[]
     if (fact.type === 'follows' && fact.leader === undefined) followed ??= run.members.of(fact.was ?? '');
     if (fact.type !== 'campaign' || fact.at < run.settledAt) continue;
     const leader = leaderAt(run, fact.at);
-    // Who was cut off together with an old leader has a trouble of another name.
+    // Other diagnoses cover a cluster without a leader, a member that was the leader, and one that was cut off with an old leader.
     const isElsewhere =
       leader === undefined ? !isLeaderUnknown(run, fact.at) || followed === member : leader === member || (followed ?? leader) !== leader;
     if (isElsewhere) continue;
@@ -49,7 +50,7 @@ function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[]
   return rows.filter((row) => row.length >= ROW);
 }
 
-/** The answers of those who hear a leader, the last one of each. */
+/** Returns, for a campaign, the last line of each voter that ignored the request because it had a leader. */
 type Refusals = (campaign: Campaign) => ReadonlyMap<Member | undefined, FactOf<'answered'>>;
 
 function refusalsOf(run: ObservedRun, member: Member): Refusals {
@@ -65,11 +66,14 @@ interface InVain {
   readonly isLikely: boolean;
 }
 
-/** `isHeard`: some member that hears the leader refuses most of them, but not all do. */
+/**
+ * Finds failed campaigns that at least one running voter did not receive. With `isHeard`, it reports those that other voters did receive,
+ * which indicates a cut link. Otherwise it reports those of a member that is isolated.
+ */
 export function failedCampaigns(run: ObservedRun, found: readonly Finding[], isHeard: boolean): ReturnType<Diagnosis> {
-  // To those of another cluster it cannot speak.
+  // A wrong cluster ID or a TLS error already explains why the member reaches no one.
   if (explains(found, 'cluster-id-mismatch', 'tls-refused')) return undefined;
-  // Who asks those that stand still is not cut off.
+  // Campaigns during a stall of the leader do not show that the candidate is cut off.
   const stall = found.find(({ code }) => code === 'leader-stalled');
   const rows = run.members.all.flatMap((member) => {
     const refusals = refusalsOf(run, member);
@@ -86,7 +90,7 @@ export function failedCampaigns(run: ObservedRun, found: readonly Finding[], isH
       const leader = leaderAt(run, first.at);
       const isComplete = others.every((other) => hasLogAt(run, other, first.at));
       if (leader === undefined && !isComplete && !looksCutOff(run, found, member, row, unreached)) return [];
-      // Without the log of the member that heard it, only its own lost connections tell one link from all.
+      // If a voter's log is missing, only the member's own connection errors distinguish one cut link from isolation.
       const isOneLink =
         isMost(1) || (!isComplete && unreached.size === 1 && others.length > 1 && (leader === undefined || unreached.has(leader)));
       const isLikely = !isComplete || (leader === undefined && !others.every((other) => covers(other, first.at, last.at)));
@@ -95,7 +99,7 @@ export function failedCampaigns(run: ObservedRun, found: readonly Finding[], isH
   });
   const [first] = rows;
   if (first === undefined) return undefined;
-  // Several are cut off together.
+  // Members whose series overlap were cut off together.
   const same = isHeard ? [first] : rows.filter(({ from, to }) => from < first.to && to > first.from);
   const members = [...new Set(same.map(({ member }) => member)), ...(isHeard ? listed(leaderAt(run, first.from)) : [])];
   const ends = same.flatMap(({ row }) => [row[0], row.at(-1)]).filter((campaign) => campaign !== undefined);
@@ -109,7 +113,10 @@ export function failedCampaigns(run: ObservedRun, found: readonly Finding[], isH
 /** A lost connection is logged within this time. */
 const NOTICED = 10 * SECOND;
 
-/** Whether one member's log points to its own network: nobody answers it, and its peers time out or it lost a leader whose process went on. */
+/**
+ * Returns whether the member's own log points to a fault of its network: no peer answers it, and either its connections time out or it lost
+ * a leader whose process kept running.
+ */
 function looksCutOff(
   run: ObservedRun,
   found: readonly Finding[],

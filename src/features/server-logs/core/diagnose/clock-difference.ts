@@ -5,13 +5,13 @@ import { type Written, written } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { type Diagnosis, listed } from './finding.ts';
 
-/** From where on etcd itself complains. */
+/** The clock difference above which etcd logs a warning. */
 const MUCH = SECOND;
 
-/** A machine that stands still for a moment looks like a wrong clock, too, but not twice, and not by so much. */
+/** A paused machine also looks like a wrong clock to a probe. A pause is assumed to be shorter than this, and not to repeat. */
 const STILL = 10 * SECOND;
 
-/** Probes that another one confirms later: etcd looks again every 30 s. */
+/** Returns the probes whose difference is too large for a pause, or is confirmed by another probe. etcd probes every 30 s. */
 function steady(probes: readonly Written<'clock-ahead'>[]): readonly Written<'clock-ahead'>[] {
   return probes.filter(({ member, fact }) => {
     const isSame = (other: typeof fact) => Math.abs(other.ahead - fact.ahead) < MUCH / 2 && Math.abs(other.at - fact.at) > STILL;
@@ -27,7 +27,7 @@ export const clockDifference: Diagnosis = (run) => {
     return clock !== undefined && ahead >= Math.max(MUCH, clock.error) ? [{ member, ahead }] : [];
   });
   const probes = steady(written(run, 'clock-ahead'));
-  // Votes know better; a pause of a machine looks like a wrong clock to a probe.
+  // Keep only the probes that the votes cannot check. Votes are more reliable, because a pause does not distort them.
   const unknown = probes.filter(({ member, fact }) =>
     listed(member, of(fact.peer)).some((each) => (run.clocks[all.indexOf(each)]?.error ?? fact.ahead) >= fact.ahead),
   );

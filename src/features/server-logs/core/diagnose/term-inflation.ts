@@ -1,4 +1,4 @@
-/** A member came back with a higher term, and its answer deposed a leader that had no fault. */
+/** Diagnoses a member that returned with a higher term, and whose response deposed a healthy leader. */
 
 import type { Fact } from '../facts.ts';
 import { between } from '../lists.ts';
@@ -13,7 +13,7 @@ export const termInflation: Diagnosis = (run, found) => {
     if (member === undefined || by === undefined || fact.at < run.settledAt || !fact.message.endsWith('Resp')) continue;
     const answers = between(written(run, 'answered'), fact.at - MINUTE, fact.at, (answer) => answer.fact.at);
     const refused = answers.filter((answer) => answer.fact.answer === 'ignored' && run.members.of(answer.fact.candidate) === by);
-    // The others ask for votes while it stands still.
+    // During a stall or a loss of the quorum, the others raise their terms for a good reason.
     const isStill = found.some(
       ({ code, members, from, to = from }) =>
         (code === 'leader-stalled' || code === 'quorum-lost') && members.includes(member) && fact.at > from && fact.at < to + SECOND,
@@ -31,7 +31,7 @@ export const termInflation: Diagnosis = (run, found) => {
   return undefined;
 };
 
-/** Followers, too, learn of higher terms. */
+/** Returns whether the member led before this line, since followers also log higher terms. An unknown role counts as leader. */
 function leads({ facts }: Member, before: Fact): boolean {
   const role = facts.findLast(({ type, at }) => type === 'role' && at < before.at);
   return role === undefined || (role.type === 'role' && role.role === 'leader');

@@ -1,4 +1,7 @@
-/** An observed run in the form of a simulated one. What lines cannot tell stays as in a node that has never started. */
+/**
+ * Turns an observed run into frames like those of a simulation. Fields that logs do not reveal keep the values of a node that never
+ * started.
+ */
 import { type Flight, type Frame, type FrameEvent, initialNodeView, type NodeView } from '#sim';
 import type { Place } from '../facts.ts';
 import { roundedLineTest } from '../precision.ts';
@@ -10,30 +13,33 @@ import { stepsOfTrace } from './traced.ts';
 
 export interface ObservedFrame extends Frame {
   readonly says: StepDescription;
-  /** What came of it. */
+  /** The consequences of the event that `says` describes. */
   readonly then: readonly StepDescription[];
-  /** Undefined: the others' lines prove it. */
+  /** The line that the frame comes from. It is undefined for the first frame, and for an event that is only inferred. */
   readonly line: Place | undefined;
-  /** Its line does not give the fraction of its second. */
+  /** Whether the line's time has only whole seconds. */
   readonly isTimeRounded: boolean;
 }
 
 export interface ObservedFrames {
   /** The moment at which the frames' time is 0. */
   readonly begin: Micros;
-  /** False: a part of a long run. */
+  /** False if the frames cover only a part of a long run. */
   readonly isWhole: boolean;
-  /** It was read from Raft's state tracing: logs, commit indexes and all messages but pre-votes are known, too. */
+  /** Whether the frames come from Raft's state tracing, which also reveals logs, commit indexes and more kinds of messages. */
   readonly isTrace: boolean;
   readonly frames: readonly ObservedFrame[];
 }
 
-/** A page can hold so many; of a run with more, the part around a moment is looked at. */
+/** The most frames that the page keeps in memory. Only a part of a longer run is shown. */
 const MOST_FRAMES = 20_000;
-/** Each frame has its own list of messages under way. Where times are missing, all of a trace are under way at once: the latest are shown. */
+/**
+ * The most messages in flight in one frame; the newest are kept. Each frame has its own list, and in a trace without times all messages
+ * would be in flight at once.
+ */
 const MOST_FLIGHTS = 1_000;
 
-/** The run's frames; of one with more than `most`, those around the moment. The first one is the state before them. */
+/** Returns the run's frames, or the `most` frames nearest to the time `around`. An extra first frame shows the state before them. */
 export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINITY, most = MOST_FRAMES): ObservedFrames {
   const isTrace = run.traced.length > 0;
   const steps = isTrace ? stepsOfTrace(run) : stepsOfLines(run);
@@ -55,7 +61,7 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
     if (frames.length > most) break;
     const { node, event = { type: 'line', node } as const, change, about, sends, ends } = step;
     if (i === first) add({ type: 'origin' }, { says: { what: 'begin', who: '', other: '', term: 0 }, line: undefined });
-    // Clocks differ by their error: an effect is not drawn before its cause.
+    // Corrected clocks still have an error, so keep time from running backwards between a cause and its effect.
     time = Math.max(time, step.at - begin);
     const arrived = ends && flights.find(({ id }) => id === ends.id);
     const left = flights.filter((flight) => flight !== arrived && (flight.status !== 'lost' || flight.due > time));

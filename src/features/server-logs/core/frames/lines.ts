@@ -1,4 +1,4 @@
-/** Steps from lines of logs: each tells a part, and where two meet a message went from one member to the other. */
+/** Builds steps from ordinary log lines. A message is drawn only where both its sender and its receiver logged it. */
 import type { NodeId, Term } from '#raft';
 import { type Fact, placeOf } from '../facts.ts';
 import type { Member } from '../members.ts';
@@ -29,7 +29,7 @@ export function stepsOfLines(run: ObservedRun): readonly LogStep[] {
 
 type LineMessages = Pick<LogStep, 'sends' | 'ends'>;
 
-/** The members as nodes, and the messages between them. */
+/** Turns facts into steps. A member's node ID is its position among the shown members, starting at 1. */
 class LineStepBuilder {
   readonly #run: ObservedRun;
   readonly #nodeIds: ReadonlyMap<Member | undefined, NodeId>;
@@ -41,7 +41,7 @@ class LineStepBuilder {
     this.#messages = this.#messagesByLine(voteExchangesOf(run));
   }
 
-  /** Undefined: the line changes nothing that can be seen. */
+  /** Returns the step for a fact, or undefined if the fact has no visible effect. */
   stepOf(member: Member, fact: Fact): LogStep | undefined {
     const node = this.#node(member);
     const messages = this.#messages.get(fact);
@@ -64,7 +64,7 @@ class LineStepBuilder {
       }
       case 'follows': {
         const leader = of(fact.leader ?? '');
-        // It says so itself, as "became leader".
+        // The leader's own "became leader" line makes that step.
         if (leader === member) return undefined;
         const change = () => ({ lead: this.#node(leader), term: fact.term });
         if (leader === undefined && of(fact.was ?? '') === member) return step('no-longer-leads', change);
@@ -86,13 +86,13 @@ class LineStepBuilder {
         return step(fact.granted ? 'granted' : 'denied', change, from);
       }
       case 'voters': {
-        // A start goes through all configurations that there have been.
+        // A starting member replays all past configurations, so keep only the real changes.
         if (!this.#run.voters.some((each) => each.fact === fact)) return undefined;
         const voters = fact.voters.flatMap((id) => this.#node(of(id)) || []).sort((a, b) => a - b);
         return step('members', ({ conf }) => ({ conf: { ...conf, voters } }));
       }
       case 'higher-term':
-        // After a request it becomes a follower, which is a line of its own.
+        // A request with a higher term is followed by a "became follower" line, which makes that step.
         return fact.message.endsWith('Resp') ? step(fact.type, undefined, of(fact.from)) : undefined;
       case 'lower-term':
         return step(fact.type, undefined, of(fact.from));
@@ -113,14 +113,14 @@ class LineStepBuilder {
     return this.#nodeIds.get(member) ?? 0;
   }
 
-  /** Others follow it, so it leads, though its own log is missing. */
+  /** Marks a member without a log as the leader, because another member follows it. */
   #leaderWithoutLog(leader: Member | undefined, term: Term): Partial<LogStep> {
     if (leader === undefined || leader.files.length > 0) return {};
     const change: ViewChange = (view) => (view.term > term ? {} : { health: 'up', incarnation: 1, state: 'StateLeader', term });
     return { about: { node: this.#node(leader), change } };
   }
 
-  /** The messages that a line sends or receives. */
+  /** Returns the messages that each line sends or receives. */
   #messagesByLine(requests: readonly VoteExchange[]): ReadonlyMap<Fact, LineMessages> {
     const messages = new Map<Fact, LineMessages>();
     const note = (fact: Fact, part: LineMessages) => messages.set(fact, { ...messages.get(fact), ...part });

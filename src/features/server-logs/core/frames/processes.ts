@@ -1,4 +1,4 @@
-/** Starts and ends of a member's processes. */
+/** Builds the steps in which a member's processes start and end. */
 import type { NodeId } from '#raft';
 import type { FrameEvent } from '#sim';
 import { placeOf } from '../facts.ts';
@@ -7,12 +7,12 @@ import type { Member } from '../members.ts';
 import type { ObservedRun } from '../run.ts';
 import type { LogStep, StepDescription, ViewChange } from './step.ts';
 
-/** Of a member without a log only its ends are known. */
+/** Returns the steps in order. A member without a log has steps only for its ends and its returns. */
 export function processStepsOf(run: ObservedRun, member: Member, node: NodeId): readonly LogStep[] {
   const lifetimes = run.lifetimes[run.members.all.indexOf(member)] ?? [];
   const begin = run.members.all.reduce((least, { moments }) => Math.min(least, moments[0] ?? least), Number.POSITIVE_INFINITY);
   const [first] = run.leaderPeriods;
-  // Some processes, and their leader, are older than the logs.
+  // A member that already led when the logs begin starts as the leader.
   const led = first?.from === Number.NEGATIVE_INFINITY && first.leader === member;
   return lifetimes.flatMap((lifetime, i) => {
     const isOld = lifetime.from === Number.NEGATIVE_INFINITY;
@@ -27,7 +27,7 @@ function leading(step: LogStep): LogStep {
 
 function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: ProcessLifetime, place: number): readonly LogStep[] {
   const says = (what: StepDescription['what']): StepDescription => ({ what, who: label, other: '', term: 0 });
-  // The others are connected to it again; what it does they do not say.
+  // The peers have reconnected to the member, but its state is unknown, so it is shown as a node that never started.
   if (files.length === 0) {
     return place === 0
       ? []
@@ -53,7 +53,7 @@ function endOf({ label }: Member, node: NodeId, { to, how, facts, proof: [line] 
   const health = how === 'crashed' || how === 'refused' ? 'stopped' : 'down';
   const event: FrameEvent = { type: 'command', node, command: { type: 'crash', node }, note: undefined };
   const change: ViewChange = ({ incarnation }) => ({ health, incarnation: Math.max(1, incarnation), lead: 0, votes: [] });
-  // After a signal it still hands over what it leads.
+  // After a signal, the process keeps logging while it transfers its leadership, so it ends at its last fact.
   const at = how === 'stopped' ? Math.max(to, facts.findLast((fact) => !isExit(fact))?.at ?? to) : to;
   const what = line !== undefined && isExit(line) ? 'exited' : how;
   return [{ at, node, line: line && placeOf(line), says: { what, who: label, other: '', term: 0 }, event, change }];

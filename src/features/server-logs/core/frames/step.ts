@@ -1,25 +1,25 @@
-/** What a frame is made of: something that happened to one node, as lines tell it. */
+/** A step is one event at one node, as the logs show it. Each step becomes a frame. */
 import { message, type NodeId, type RaftState, type Term } from '#raft';
 import type { Flight, FrameEvent, NodeView } from '#sim';
 import type { Place, Role } from '../facts.ts';
 import type { Ending } from '../lifetimes.ts';
 import type { Micros } from '../time.ts';
 
-/** What a line says, for a sentence. Members are named as in the report. */
+/** The content of one sentence about a step. Members are named by their labels in the report. */
 export interface StepDescription {
   readonly what:
     | ('begin' | 'started' | Ending | Role | 'campaign' | 'asked' | 'unheard' | 'cast' | 'rejected' | 'ignored' | 'granted' | 'denied')
     | ('higher-term' | 'lower-term' | 'no-quorum' | 'follows' | 'lost-leader' | 'transfer' | 'members' | 'restored' | 'no-space')
     | ('cut' | 'connected' | 'pre-vote' | 'no-longer-leads' | 'exited')
-    // Only traces tell these.
+    // Only traces produce the following kinds.
     | ('vote-request' | 'entries' | 'no-entries' | 'refuses' | 'heartbeats' | 'heartbeat' | 'alive' | 'matches' | 'no-match')
     | ('proposed' | 'change' | 'saved' | 'committed' | 'appends' | 'sends');
   readonly who: string;
-  /** '': nobody else. */
+  /** The other member involved, or '' if there is none. */
   readonly other: string;
-  /** 0: the line names none. */
+  /** The term, or 0 if the line names none. */
   readonly term: Term;
-  /** Entries that it is about, by their indexes. */
+  /** The indexes of the first and the last entry concerned. */
   readonly first?: number;
   readonly last?: number;
 }
@@ -33,7 +33,7 @@ export const STATES: Readonly<Record<Role, RaftState>> = {
 
 export type ViewChange = (view: NodeView) => Partial<NodeView>;
 
-/** A message between two lines; it gets its number when it is sent. */
+/** A message that is reconstructed from the logs. Its `id` is 0 until `observedFrames` reaches the step that sends it. */
 export interface ObservedMessage {
   id: number;
   readonly flight: Omit<Flight, 'id' | 'sentIn'>;
@@ -44,14 +44,15 @@ export interface LogStep {
   readonly node: NodeId;
   readonly line: Place | undefined;
   readonly says: StepDescription;
-  /** What came of it. */
+  /** The consequences of the event that `says` describes. */
   readonly then?: readonly StepDescription[];
-  /** Undefined: a line says something; nothing else is known to have happened. */
+  /** The frame's event. Without one, the frame gets an event of the type `line`. */
   readonly event?: FrameEvent | undefined;
   readonly change?: ViewChange | undefined;
-  /** What it tells of a member whose log is missing. */
+  /** A change that this step implies for another node, whose log is missing. */
   readonly about?: { readonly node: NodeId; readonly change: ViewChange } | undefined;
   readonly sends?: readonly ObservedMessage[] | undefined;
+  /** The message that arrives in this step. */
   readonly ends?: ObservedMessage | undefined;
 }
 
@@ -59,9 +60,9 @@ type Fields = Parameters<typeof message>;
 
 interface Travel {
   readonly sentAt: Micros;
-  /** Undefined: it got lost. */
+  /** The time of arrival, or undefined if the message was lost. */
   readonly arrivedAt: Micros | undefined;
-  /** How long one that got lost is seen. */
+  /** How long a lost message stays visible. */
   readonly seenFor: Micros;
 }
 
@@ -71,7 +72,10 @@ export function observedMessage(type: Fields[0], fields: Fields[1], { sentAt, ar
   return { id: 0, flight: { message: message(type, fields), sentAt, due: arrivedAt ?? sentAt + seenFor, ...fate, copyOf: 0 } };
 }
 
-/** All together in the order of true time, each list in its own, and no effect before its cause. */
+/**
+ * Merges the lists by time. Each list keeps its order, and a step that receives a message waits for the step that sends it, unless every
+ * list is waiting.
+ */
 export function inCausalOrder(lists: readonly (readonly LogStep[])[]): readonly LogStep[] {
   const next = lists.map(() => 0);
   const steps: LogStep[] = [];

@@ -1,16 +1,16 @@
-/** Lines of a trace that belong together: what a node did at once, from what set it off to what came of it. */
+/** Groups the lines of a trace into steps. A group holds one trigger, such as a message, and the node's reaction to it. */
 import type { MemberId } from '../facts.ts';
 import type { TracedLine } from '../read/trace.ts';
 import { MILLISECOND } from '../time.ts';
 
-/** The first line is what set it off. */
+/** The lines of one step of one node. The first line is the trigger. */
 export type TraceGroup = readonly [TracedLine, ...TracedLine[]];
 
-/** Proposals of one call stand one behind the other, and the first entry of a term behind its new leader. */
+/** The events that append an entry. They continue a group after another proposal, or after the node has become leader. */
 const PROPOSED = new Set(['Replicate', 'ChangeConf']);
 const BEFORE_PROPOSED = new Set([...PROPOSED, 'BecomeLeader']);
 
-/** In the order in which they began. */
+/** Returns the groups, ordered by their first lines. */
 export function groupTraceLines(lines: readonly TracedLine[]): readonly TraceGroup[] {
   const acts: TraceGroup[] = [];
   const open = new Map<MemberId, [TracedLine, ...TracedLine[]]>();
@@ -21,13 +21,13 @@ export function groupTraceLines(lines: readonly TracedLine[]): readonly TraceGro
       acts.push(act);
       open.set(line.by, act);
     } else act.push(line);
-    // What it has done is handed on; what comes now has another cause.
+    // A Ready hands over the step's results, so the node's next line has a new trigger.
     if (line.name === 'Ready') open.delete(line.by);
   }
   return acts;
 }
 
-/** What one call does is written at once. */
+/** The longest gap between two lines of one call into Raft. */
 const AT_ONCE = 20 * MILLISECOND;
 
 function begins({ name, message, at }: TracedLine, act: TraceGroup): boolean {

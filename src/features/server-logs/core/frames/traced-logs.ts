@@ -1,17 +1,23 @@
-/** The logs of traced nodes: a trace tells how long they are, and the terms of their entries follow from who wrote them. */
+/**
+ * Reconstructs the Raft logs of traced nodes. A trace gives only their lengths, so each entry's term is inferred from the leader that
+ * appended it. The term 0 means unknown.
+ */
 import type { Entry, Index, NodeId, Term } from '#raft';
 import { emptyLog, entryAt, foldLog, type LogView, lastIndexOf } from '#sim';
 import type { TracedMessage } from '../read/trace.ts';
 
-/** What a log had before the trace begins is not drawn entry by entry, if it is more than this. */
+/** The most entries that are created at once. A log that grows by more, as at the start of a trace, is shown as a snapshot. */
 const MOST_OLD = 200;
-/** Entries that are made, copied or compared for one trace: its lines may claim anything. Behind that only the lengths of logs are known. */
+/**
+ * The most entries that are created, copied or compared for one trace, whose lines may claim any size. After that, only the lengths of the
+ * logs are tracked.
+ */
 const MOST_ENTRIES = 3_000_000;
 
 export class TracedLogs {
   #budget: number;
   readonly #logs = new Map<NodeId, LogView>();
-  /** A leader's log only grows in its term. */
+  /** The latest log of each term's leader. A leader only appends, so this log holds every entry that it sent. */
   readonly #leaderLogs = new Map<Term, LogView>();
 
   constructor(most = MOST_ENTRIES) {
@@ -22,13 +28,13 @@ export class TracedLogs {
     return this.#logs.get(node) ?? emptyLog();
   }
 
-  /** It has come to `last`. What a leader adds is of its own term. */
+  /** Records that a leader's log ends at `last`. New entries get the leader's term. */
   noteLeader(node: NodeId, term: Term, last: Index): void {
     this.resize(node, last, term);
     this.#leaderLogs.set(term, this.of(node));
   }
 
-  /** It has taken what the leader has sent, and come to `last`. */
+  /** Records that a follower accepted an append or a snapshot, after which its log ends at `last`. */
   noteReceived(node: NodeId, { type, term, index, logTerm, entries }: TracedMessage, last: Index): void {
     if (type === 'MsgSnap') {
       if (last === entries) this.#logs.set(node, { ...emptyLog(), snapshot: { term: 0, index: last } });
@@ -47,17 +53,17 @@ export class TracedLogs {
     }
   }
 
-  /** The entry at `index` is of that term. */
+  /** Records the term of the entry at `index`, if it was unknown. */
   noteTerm(node: NodeId, index: Index, term: Term): void {
     const log = this.of(node);
     if (entryAt(log, index)?.term !== 0 || term === 0 || this.#budget <= 0) return;
-    // Before the first term there is none.
+    // No term precedes term 1, so all earlier entries have that term too.
     const from = term === 1 ? log.snapshot.index + 1 : index;
     const known = Array.from({ length: index - from + 1 }, (_, i) => entryOf(from + i, entryAt(log, from + i)?.term || term));
     this.#fold(node, from, [...known, ...log.buffer.slice(index - log.snapshot.index, log.length)]);
   }
 
-  /** So many of a node's log from `from` on, for a message. Those that the log does not have are of an unknown term. */
+  /** Returns up to `count` entries of the node's log, starting at `from`. Entries that the log lacks get the term 0. */
   entriesForMessage(node: NodeId, from: Index, count: number): readonly Entry[] {
     const entries = this.#budget > 0 ? entriesOf(this.of(node), from, count) : [];
     this.#budget -= entries.length;
@@ -82,7 +88,7 @@ export class TracedLogs {
 
   #fold(node: NodeId, from: Index, entries: readonly Entry[]): void {
     const log = this.of(node);
-    // What is not put behind the log copies it.
+    // Any change other than an append copies the whole log.
     this.#budget -= entries.length + (from > lastIndexOf(log) ? 0 : log.length);
     this.#logs.set(node, foldLog(log, { snapshot: log.snapshot, from, entries }));
   }

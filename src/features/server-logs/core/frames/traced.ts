@@ -1,5 +1,5 @@
 /**
- * Steps from Raft's state tracing: each shows all that the trace tells of its node, and every message on its way. Entries, timers and
+ * Builds steps from Raft's state tracing, which records a node's state and its messages at each event. The contents of entries, timers and
  * pre-votes are not traced.
  */
 import type { Message, NodeId } from '#raft';
@@ -13,14 +13,14 @@ import { inCausalOrder, type LogStep, type ObservedMessage, observedMessage, STA
 import { groupTraceLines, type TraceGroup } from './trace-groups.ts';
 import { TracedLogs } from './traced-logs.ts';
 
-/** Where a message gets lost is not traced: it is seen for so long. */
+/** How long a lost message stays visible. A trace does not say when it was lost. */
 const SEEN_LOST = 200 * MILLISECOND;
 
 export function stepsOfTrace(run: ObservedRun): readonly LogStep[] {
   const shown = shownMembers(run);
   const builder = new TraceStepBuilder(run);
   const lifetimes = shown.map((member, i) => processStepsOf(run, member, i + 1));
-  // Who starts in the trace says so itself.
+  // A start within the trace has its own InitState line, so only processes that were already running need a step.
   const starts = lifetimes.map((own) => own.filter(({ says }) => says.what === 'begin'));
   const ends = lifetimes.map((own) => own.filter(({ says }) => says.what !== 'begin' && says.what !== 'started'));
   return inCausalOrder([...starts, groupTraceLines(builder.lines).flatMap((act) => builder.stepOf(act) ?? []), ...ends]);
@@ -31,25 +31,25 @@ class TraceStepBuilder {
   readonly #run: ObservedRun;
   readonly #nodeIds: ReadonlyMap<MemberId, NodeId>;
   readonly #logs = new TracedLogs();
-  /** What a node was after its last act. */
+  /** Each node's state after its latest group of lines. */
   readonly #lastStates = new Map<NodeId, TracedLine['state']>();
-  /** By the line that sent the message, the one that received it. */
+  /** Maps the line that sends a message to the line that receives it. */
   readonly #arrivals: ReadonlyMap<TracedLine, TracedLine>;
-  /** By the line that receives it. */
+  /** The messages sent so far, keyed by the line that receives them. */
   readonly #incoming = new Map<TracedLine, ObservedMessage>();
   readonly #endTime: number;
 
   constructor(run: ObservedRun) {
     this.#run = run;
     this.#nodeIds = new Map(shownMembers(run).flatMap(({ ids }, i) => ids.map((id) => [id, i + 1])));
-    // Lines of one file are in their true order, whatever their times say.
+    // The lines of a single file are already in causal order, even if their times disagree.
     const isOneFile = run.traced.every(({ file }) => file === run.traced[0]?.file);
     this.lines = isOneFile ? run.traced : run.traced.toSorted((a, b) => a.at - b.at);
     this.#arrivals = arrivalsOf(this.lines);
     this.#endTime = this.lines.reduce((latest, { at }) => Math.max(latest, at), 0);
   }
 
-  /** Undefined: nothing of it can be seen. */
+  /** Returns the step for a group, or undefined if it has no visible effect. Groups must be passed in order. */
   stepOf(act: TraceGroup): LogStep | undefined {
     const [head] = act;
     const node = this.#node(head.by);
@@ -91,15 +91,15 @@ class TraceStepBuilder {
     return logs.of(node);
   }
 
-  /** Undefined: the line sends nothing to others. */
+  /** Returns the message that the line sends to another traced node, if there is one. */
   #messageSentBy(line: TracedLine): ObservedMessage | undefined {
     const { message, by, at } = line;
     if (message === undefined || message.from !== by || message.to === by) return undefined;
     const to = this.#run.members.of(message.to);
-    // Whether it came is in the trace of the other side.
+    // Without the receiver's trace, it is unknown whether the message arrived.
     if (to === undefined || to.files.length === 0) return undefined;
     const arrival = this.#arrivals.get(line);
-    // At its end some are under way.
+    // A message that is sent just before the trace ends is still in flight, not lost.
     const arrivedAt = arrival?.at ?? (at > this.#endTime - SEEN_LOST ? this.#endTime + SECOND : undefined);
     const way = observedMessage(message.type, this.#fields(message), { sentAt: at, arrivedAt, seenFor: SEEN_LOST });
     if (arrival !== undefined) this.#incoming.set(arrival, way);
@@ -139,7 +139,7 @@ class TraceStepBuilder {
     };
   }
 
-  /** What set it off. */
+  /** Describes the trigger of a group, given the node's last index before the group. */
   #describeCause([head, ...others]: TraceGroup, before: number): readonly StepDescription[] {
     const { name, by, message, state } = head;
     const last = (others.at(-1) ?? head).state.last;
@@ -178,7 +178,7 @@ class TraceStepBuilder {
     }
   }
 
-  /** What came of it. */
+  /** Describes the node's new role or term, and its new commit index. */
   #describeOutcome(
     by: MemberId,
     before: TracedLine['state'] | undefined,
@@ -208,7 +208,7 @@ function eventOf(node: NodeId, [{ name, message, by }]: TraceGroup, isFirst: boo
   return isTimer ? { type: 'timer', node } : undefined;
 }
 
-/** By the line that sends a message, the one that receives it. */
+/** Pairs each line that sends a message with the line that receives it. */
 function arrivalsOf(lines: readonly TracedLine[]): ReadonlyMap<TracedLine, TracedLine> {
   const underWay = new Map<string, readonly TracedLine[]>();
   const arrivals = new Map<TracedLine, TracedLine>();
@@ -222,7 +222,7 @@ function arrivalsOf(lines: readonly TracedLine[]): ReadonlyMap<TracedLine, Trace
       underWay.set(key, [...equal.slice(-MOST_EQUAL), line]);
       continue;
     }
-    // A heartbeat is like the one before it: those that should have come long ago are lost.
+    // Heartbeats are identical, so match the oldest one that is not long overdue. Older ones count as lost.
     const place = equal.findIndex((sent, i) => i === equal.length - 1 || at - sent.at <= MUCH_LONGER * usual);
     const sent = equal[place];
     if (sent === undefined) continue;
@@ -233,5 +233,7 @@ function arrivalsOf(lines: readonly TracedLine[]): ReadonlyMap<TracedLine, Trace
   return arrivals;
 }
 
+/** The most earlier copies of a message that wait for a matching arrival. */
 const MOST_EQUAL = 100;
+/** A message is overdue after this multiple of the average latency. */
 const MUCH_LONGER = 5;

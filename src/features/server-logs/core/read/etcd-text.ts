@@ -1,4 +1,4 @@
-/** etcd's own lines as text, to 3.4: the values stand in the sentence. */
+/** Reads the plain text lines of etcd 3.4 and earlier, whose values are part of the message. */
 import type { Statement } from '../facts.ts';
 import type { AttributedStatement } from './raft-lines.ts';
 import { addressOf, clusterOf, durationOf, endOf, hostOf, linkFailed, published, settings, streamTrouble, tlsRefused } from './values.ts';
@@ -7,7 +7,7 @@ type Rule = (found: RegExpExecArray) => Statement | readonly Statement[] | undef
 
 const boot: (sign: string) => Rule = (sign) => () => ({ type: 'boot', sign });
 
-/** How a line begins, its form, and what it states. */
+/** Each rule has a message's prefix, a sticky pattern for the rest, and a function that makes the statements. */
 const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ['etcd Version: ', /([\w.+-]{1,40})/y, ([, version = '']) => [{ type: 'boot', sign: 'version' }, settings({ version })]],
   ['name = ', /(\S{1,253})/y, ([, name = '']) => ({ type: 'name', name })],
@@ -76,10 +76,10 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ['the member has been permanently removed', /.*/y, () => ({ type: 'removed-for-good' })],
 ];
 
-/** `starting member 118dbe2082688029 in cluster 71bfcdeeaf211f5e`: the writer says who it is. */
+/** Matches a line that gives the writer's own ID, such as `starting member 118dbe2082688029 in cluster 71bfcdeeaf211f5e`. */
 const ITSELF = /^(?:re)?starting member ([0-9a-f]{1,16}) in cluster /;
 
-/** How the messages of this file begin. */
+/** The prefixes of the messages that this module reads. */
 export const TEXT_BEGINNINGS: readonly string[] = [
   ...RULES.map(([beginning]) => beginning),
   'starting member ',
@@ -88,7 +88,7 @@ export const TEXT_BEGINNINGS: readonly string[] = [
   'fatal error: ',
 ];
 
-/** What a line states; nothing, as a rule. */
+/** Returns the statements of a message. Most messages have none. */
 export function textStatements(message: string, isFatal: boolean): readonly AttributedStatement[] {
   const itself = message.includes('starting member ') ? ITSELF.exec(message) : null;
   if (itself !== null) return [{ by: itself[1], says: { type: 'boot', sign: 'member' } }];

@@ -1,6 +1,6 @@
 /**
- * Logs of 6.5840 labs: one file for all servers. Known by itself is the form of "Debugging by Pretty Printing" (time in 0.1 ms, topic,
- * server, text); any other one by a pattern that the person gives. The words are each student's own: what they commonly say is read.
+ * Reads logs of MIT's 6.5840 labs, where one file holds all servers. The format of "Debugging by Pretty Printing" (time in 0.1 ms, topic,
+ * server, text) is detected, and any other needs a pattern from the user. Students write their own messages, so common phrases are matched.
  */
 import type { MemberId, Statement } from '../facts.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
@@ -10,7 +10,7 @@ import type { AttributedStatement } from './raft-lines.ts';
 const PRETTY = /^(\d{5,12}) [A-Z][A-Z0-9]{2,3} S(\d{1,4}) /;
 const SERVER = /\b(?:S|server |peer |node )(\d{1,4})\b/;
 const TERM = /\bT(?:erm)?[ :=]{0,2}(\d{1,9})\b/i;
-/** `Term is higher, updating (2 > 1)` */
+/** Finds the new term in a message such as `Term is higher, updating (2 > 1)`. */
 const NEW_TERM = /(?:\(|higher term )(\d{1,9})(?: >|\b)/;
 
 const LEADS = /achieved majority|(?:becomes?|became|converting to|now|elected) (?:the )?(?:new )?leader/i;
@@ -21,7 +21,9 @@ const GIVES_IN = /higher|(?:becomes?|became|converting to) follower/i;
 const HEARS_LEADER = /received (?:AppEnt|heartbeat|append)/i;
 const NETWORK = /^(?:\W{0,9}test\W{0,3} ?)(?:S(\d{1,4}) )?(dis)?connect(?:ed)?(?:\((\d{1,4})\))?/i;
 
-/** It may lack its date, or count from the beginning: seconds with a point, milliseconds without. */
+/**
+ * Reads a timestamp, a time of day or an elapsed time. An elapsed time is in seconds if it has a decimal point, and else in milliseconds.
+ */
 function readTime(line: OpenLine, written: string): void {
   const { stamp } = line;
   if (stamp.read(written, 0) || stamp.read(`2000-01-01 ${written}`, 0)) return line.take(stamp);
@@ -31,19 +33,19 @@ function readTime(line: OpenLine, written: string): void {
   line.hasYear = true;
 }
 
-/** What a server's line leaves out is known from those before it: its term, and who leads in it. */
+/** Reads lab lines in order. It remembers each server's term and each term's leader, because many lines omit them. */
 export class LabServers {
   readonly #pattern: RegExp | undefined;
   readonly #terms = new Map<MemberId, number>();
   readonly #leaders = new Map<number, MemberId>();
   readonly #follows = new Map<MemberId, MemberId | undefined>();
 
-  /** `pattern` has the named parts `member` and `text`, and may have `time` and `term`. */
+  /** `pattern` must have the named groups `member` and `text`, and may have `time` and `term`. */
   constructor(pattern: RegExp | undefined) {
     this.#pattern = pattern;
   }
 
-  /** Undefined: this is no line of a lab. */
+  /** Returns the line's statements and sets its time and writer. Returns undefined if it is not a lab's line. */
   read(line: OpenLine): readonly AttributedStatement[] | undefined {
     if (this.#pattern === undefined && !PRETTY.test(line.text)) return undefined;
     const network = NETWORK.exec(line.text.replace(PRETTY, 'test S$2 '));
@@ -90,7 +92,7 @@ export class LabServers {
     if (GETS_VOTE.test(text) && other !== undefined) return [{ type: 'heard', pre: false, granted: true, from: `S${other}`, term }];
     if (VOTES.test(text) && other !== undefined) {
       const candidate = `S${other}`;
-      // Not all write when they hear a leader; a voter does, if its candidate wins.
+      // Some labs do not log heartbeats, so assume that a voter follows its candidate.
       return [
         { type: 'answered', pre: false, answer: 'cast', candidate, term, last, vote: candidate },
         ...this.#following(by, candidate, term),
@@ -100,7 +102,7 @@ export class LabServers {
     return GIVES_IN.test(text) ? [{ type: 'role', role: 'follower', term }, ...this.#following(by, undefined, term)] : [];
   }
 
-  /** Only what is new: a server hears its leader ten times a second. */
+  /** Returns a `follows` statement only if the leader has changed, because heartbeats repeat it many times a second. */
   #following(by: MemberId, leader: MemberId | undefined, term: number): readonly Statement[] {
     if (this.#follows.get(by) === leader) return [];
     this.#follows.set(by, leader);

@@ -1,4 +1,4 @@
-/** How a person says once how the lines of their own lab are built. */
+/** Compiles the format with which a user describes the lines of their lab. */
 
 const LONGEST = 300;
 const PARTS: Readonly<Record<string, string>> = {
@@ -10,8 +10,9 @@ const PARTS: Readonly<Record<string, string>> = {
 const ANY_WORD = String.raw`\S{1,40}?`;
 
 /**
- * `{time} [server {member}, term {term}, {role}] {text}`: all else stands as it is written; other names, such as `{role}`, are any word. Also a
- * regular expression with the same named parts. Undefined: it has no `member` or no `text`, or a part comes twice.
+ * Compiles a template such as `{time} [server {member}, term {term}, {role}] {text}`, or a regular expression with the same named groups.
+ * Text outside braces is literal, and an unknown name such as `{role}` matches any word. Returns undefined if the format is too long or
+ * invalid, repeats a name, or lacks `member` or `text`.
  */
 export function lineForm(written: string): RegExp | undefined {
   const form = written.trim();
@@ -32,7 +33,7 @@ export function lineForm(written: string): RegExp | undefined {
   }
 }
 
-/** Every second piece is a name in braces. */
+/** Converts one piece of a template to a pattern. Pieces at odd indexes are names in braces, and the others are literal text. */
 function partOf(piece: string, i: number): string {
   if (i % 2 === 0) return piece.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&').replace(/ {1,99}/g, ' {1,20}');
   const name = piece.slice(1, -1);

@@ -1,6 +1,6 @@
 /**
- * Raft's state tracing, as etcd writes it when it is built with `with_tla`: one object a line, one line an event, in the order in which
- * all happened. `{"ts":1718271673.27,"tag":"trace","event":{"name":"BecomeLeader","nid":"2","state":{"term":2,…},…}}`. PreVote is not traced.
+ * Reads the state tracing that etcd's Raft writes when it is built with `with_tla`. Each line is one event, in the order in which they
+ * happened: `{"ts":1718271673.27,"tag":"trace","event":{"name":"BecomeLeader","nid":"2","state":{"term":2,…},…}}`. PreVote is not traced.
  */
 import { MESSAGE_TYPES, type MessageType } from '#raft';
 import type { MemberId, Place, Role, Statement } from '../facts.ts';
@@ -8,7 +8,7 @@ import { type Micros, SECOND } from '../time.ts';
 import type { OpenLine } from './open-line.ts';
 import type { AttributedStatement } from './raft-lines.ts';
 
-/** Its fields may come in any order, but the event is the last of them. */
+/** Marks a trace line. The fields may come in any order, but the long event is last, so the tag is near the start. */
 const TAG = '"tag":"trace"';
 const LATEST_TAG = 400;
 
@@ -17,17 +17,17 @@ type Fields = Readonly<Record<string, unknown>>;
 const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
 const numberOf = (value: unknown) => (Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : 0);
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-/** Names are short. What is no text has none: an object may say that it cannot be turned into one. */
+/** Returns a string cut to 40 characters, or '' for any other value. Converting an arbitrary object to a string could throw. */
 const nameOf = (value: unknown) => (typeof value === 'string' ? value.slice(0, 40) : '');
 
-/** Decimal here, hexadecimal in all other lines of etcd. */
+/** Converts a trace's decimal ID to the hexadecimal form of etcd's other lines. */
 const idOf = (value: unknown) => (typeof value === 'string' && /^\d{1,20}$/.test(value) ? BigInt(value).toString(16) : '');
 
-/** What the event says of its node, as it was at that moment. */
+/** The node's state at the time of an event. */
 interface TracedState {
   readonly role: Role;
   readonly term: number;
-  /** '0': for nobody. */
+  /** The candidate that the node voted for, or '0' if it has not voted. */
   readonly vote: MemberId;
   readonly commit: number;
   /** Index of the last entry. */
@@ -45,7 +45,7 @@ export interface TracedMessage {
   readonly term: number;
   readonly logTerm: number;
   readonly index: number;
-  /** How many it brings; of a snapshot the index of its last one. */
+  /** The number of entries. For a snapshot, it is the snapshot's last index. */
   readonly entries: number;
   readonly commit: number;
   readonly reject: boolean;
@@ -77,13 +77,16 @@ interface Followed {
   readonly term: number;
 }
 
-/** Whom a node follows is known from the appends that it receives. */
+/** Reads trace lines in order. It remembers each node's leader, which it infers from the appends that the node receives. */
 export class TracedNodes {
   readonly #follows = new Map<MemberId, Followed>();
-  /** All that the last line says that was read; undefined: it was no such line. */
+  /** The event of the line that was read last, or undefined if that was not a trace line. */
   event: TracedEvent | undefined;
 
-  /** Undefined: this is no such line. Its node counts as the writer of the line, though one file has all nodes. */
+  /**
+   * Returns the line's statements, or undefined if it is not a trace line. The event's node becomes the line's writer, because one file may
+   * hold all nodes.
+   */
   read(line: OpenLine): readonly AttributedStatement[] | undefined {
     this.event = undefined;
     if (!line.text.startsWith('{') || !line.text.slice(0, LATEST_TAG).includes(TAG)) return undefined;
@@ -138,20 +141,20 @@ export class TracedNodes {
     }
   }
 
-  /** A leader leaves its own term only when no majority answers, or when it is no longer a voter. */
+  /** Infers a lost quorum. A leader that is still a voter steps down within its own term only if no majority answers. */
   #quorumLoss(by: MemberId, term: number, { conf }: Fields): readonly Statement[] {
     const known = this.#follows.get(by);
     const isVoter = idsOf(listOf(conf)[0]).includes(by);
     return known !== undefined && known.leader === by && known.term === term && isVoter ? [{ type: 'no-quorum' }] : [];
   }
 
-  /** The append that made it a follower came before. */
+  /** Returns the node's known leader in this term. The append that makes a node a follower is traced before the change of role. */
   #leaderIn(by: MemberId, term: number): MemberId | undefined {
     const known = this.#follows.get(by);
     return known !== undefined && known.term === term && known.leader !== by ? known.leader : undefined;
   }
 
-  /** Only what is new: a node hears its leader ten times a second. */
+  /** Returns a `follows` statement only if the leader or its term has changed, because heartbeats repeat it many times a second. */
   #following(by: MemberId, leader: MemberId | undefined, term: number): readonly Statement[] {
     const known = this.#follows.get(by);
     if (known?.leader === leader && (leader === undefined || known?.term === term)) return [];
@@ -184,7 +187,7 @@ function messageOf(fields: Fields): TracedMessage | undefined {
   return { type: type as MessageType, from, to, term, logTerm, index, entries, commit, reject: reject === true, rejectHint };
 }
 
-/** Without fields: the line is cut. */
+/** Parses a line, and returns no fields if it is truncated or otherwise invalid. */
 function parsed(text: string): Fields {
   try {
     return fieldsOf(JSON.parse(text));
@@ -195,13 +198,13 @@ function parsed(text: string): Fields {
 
 const idsOf = (value: unknown) => listOf(value).flatMap((id) => idOf(id) || []);
 
-/** Of an empty configuration the list is left out. */
+/** Returns the voters after a configuration change. The trace omits the list if it is empty. */
 function configured({ prop }: Fields): readonly Statement[] {
   const voters = idsOf(fieldsOf(fieldsOf(prop).cc).newconf);
   return voters.length === 0 ? [] : [{ type: 'voters', voters }];
 }
 
-/** The voter's last entry is not in the event. */
+/** Returns the statement for a vote response. The event does not give a last entry, so zeros stand in for it. */
 function answered(candidate: MemberId, term: number, isRejected: boolean, vote: MemberId): Statement {
   return { type: 'answered', pre: false, answer: isRejected ? 'rejected' : 'cast', candidate, term, last: { term: 0, index: 0 }, vote };
 }

@@ -1,10 +1,10 @@
-/** Values that both forms of etcd's lines have in common: durations, errors of connections, lists of members. */
+/** Parses the values that etcd's text and JSON lines share, such as durations, connection errors and member lists. */
 import type { Level, LinkTrouble, Settings, Statement, TlsProblem } from '../facts.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from '../time.ts';
 
 const UNITS: Readonly<Record<string, Micros>> = { h: 60 * MINUTE, m: MINUTE, s: SECOND, ms: MILLISECOND, µs: 1, us: 1, ns: 0.001 };
 
-/** `1m2.5s`, as Go writes it. */
+/** Parses a duration in Go's format, such as `1m2.5s`. */
 export function durationOf(text: string | undefined): Micros {
   let sum = 0;
   for (const [, value, unit = ''] of (text ?? '').slice(0, 40).matchAll(/(\d{1,15}(?:\.\d{1,15})?)(ms|µs|us|ns|h|m|s)/g)) {
@@ -13,7 +13,7 @@ export function durationOf(text: string | undefined): Micros {
   return Math.round(sum);
 }
 
-/** The first words that are found count. */
+/** Substrings of connection errors, and their meanings. The first match counts. */
 const TROUBLES: readonly (readonly [string, LinkTrouble])[] = [
   ['x509: ', 'tls'],
   ['tls: ', 'tls'],
@@ -39,7 +39,7 @@ export function troubleOf(error: string): LinkTrouble {
   return TROUBLES.find(([words]) => error.includes(words))?.[1] ?? 'other';
 }
 
-/** `failed to read 3ce5c882ec976a40 on stream Message (unexpected EOF)`: of a stream that was, or of one that could not be. */
+/** Reads an error such as `failed to read 3ce5c882ec976a40 on stream Message (unexpected EOF)` as a lost or a failed connection. */
 export function streamTrouble(error: string): Statement | undefined {
   const found = /^failed to (read|write|dial|heartbeat|query) ([0-9a-f]{1,16}) on /.exec(error);
   if (found === null) return undefined;
@@ -48,7 +48,7 @@ export function streamTrouble(error: string): Statement | undefined {
   return (action === 'read' || action === 'write') && why !== 'tls' ? { type: 'link-lost', peer, why } : linkFailed(peer, error);
 }
 
-/** A connection to a peer could not be made. The error, or the line's `url`, often gives the peer's address. */
+/** Returns the statement for a failed connection attempt. The error, or the line's `url`, often gives the peer's address. */
 export function linkFailed(peer: string, error: string, url?: string): Statement {
   const why = troubleOf(error);
   const dialed = /dial tcp ([\w.:[\]-]{1,260}:\d{1,5}): |dial tcp: lookup ([\w.-]{1,253})/.exec(error);
@@ -74,7 +74,10 @@ const TLS_PROBLEMS: readonly (readonly [RegExp, TlsProblem])[] = [
 
 const tlsProblem = (error: string): TlsProblem => TLS_PROBLEMS.find(([words]) => words.test(error))?.[1] ?? 'other';
 
-/** A connection was rejected. Scanners and health checks that hang up give `EOF`, which is not a TLS error. */
+/**
+ * Returns the statement for a connection that was rejected with a TLS error. Scanners and health checks that hang up give `EOF`, which is
+ * ignored.
+ */
 export function tlsRefused(from: string, error: string, endpoint?: 'peer' | 'client'): Statement | undefined {
   if (troubleOf(error) !== 'tls') return undefined;
   return {
@@ -86,7 +89,7 @@ export function tlsRefused(from: string, error: string, endpoint?: 'peer' | 'cli
   };
 }
 
-/** `m1=http://192.0.2.11:2380,m2=…`: address by name. */
+/** Parses a list such as `m1=http://192.0.2.11:2380,m2=…` into addresses by name. */
 export function clusterOf(list: string | undefined): ReadonlyMap<string, string> {
   const pairs = (list ?? '').slice(0, 20_000).split(',');
   return new Map(
@@ -97,7 +100,7 @@ export function clusterOf(list: string | undefined): ReadonlyMap<string, string>
   );
 }
 
-/** `http://192.0.2.11:2380/` and `https://192.0.2.11:2380` are one address. */
+/** Removes a URL's scheme and trailing slash, so that `http://192.0.2.11:2380/` and `https://192.0.2.11:2380` are equal. */
 export function addressOf(url: string): string {
   return url
     .trim()
@@ -105,14 +108,14 @@ export function addressOf(url: string): string {
     .replace(/\/$/, '');
 }
 
-/** `{Name:m1 ClientURLs:[http://192.0.2.11:2379]}`, as a member publishes it. */
+/** Reads the attributes that a member publishes, such as `{Name:m1 ClientURLs:[http://192.0.2.11:2379]}`. */
 export function published(attributes: string | undefined): readonly Statement[] {
   const found = /\{Name:(\S{1,253}) ClientURLs:\[?([^\]\s]{0,300})/.exec(attributes ?? '');
   if (found === null) return [{ type: 'published' }];
   return [{ type: 'published' }, { type: 'name', name: found[1] ?? '', host: hostOf(addressOf(found[2] ?? '')) }];
 }
 
-/** Without the port: a member's peers and its clients reach it at one machine. */
+/** Removes the port, so that a member's peer address and client address can be matched. */
 export function hostOf(address: string): string {
   return address.replace(/:\d{1,5}$/, '');
 }
@@ -144,7 +147,7 @@ export const START_FAILURES = {
   directory: /cannot (?:access|write to) (?:data|member) directory|error listing data dir|failed to list data directory|invalid datadir/,
 } as const;
 
-/** Whether a message without a level, as in the journal of etcd 3.3, is one with which etcd stops. */
+/** Returns whether etcd stops with this message. It is needed for lines without a level, as in the journal of etcd 3.3. */
 export function isFatalMessage(message: string): boolean {
   if (
     /^(?:listen tcp \S+ bind: |walpb: crc|read wal error|open wal error|error validating peerURLs|cannot open database|recovering backend|database file )/.test(
@@ -170,12 +173,12 @@ export function levelOf(word: string | undefined): Level | undefined {
   return /^warn(?:ing)?$/i.test(word) ? 'warning' : /^err(?:or)?$/i.test(word) ? 'error' : undefined;
 }
 
-/** The last words of a process that ends itself. */
+/** Returns the statement for the message with which a process exits. */
 export function endOf(reason: string): Statement {
   return /permanently removed/.test(reason) ? { type: 'removed-for-good' } : { type: 'fatal', reason: shortened(reason) };
 }
 
-/** The same text in memory of its own: a part of a text keeps the whole of it alive, here pieces of files. */
+/** Copies a string. A substring would otherwise keep the whole chunk of the file in memory. */
 export function copyOf(text: string): string {
   return ` ${text}`.slice(1);
 }

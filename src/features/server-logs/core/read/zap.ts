@@ -1,14 +1,14 @@
-/** A line of zap: `{"level":"info","ts":"…","msg":"…",…}`, also one that was cut on its right. */
+/** Reads the JSON lines of etcd's logger zap, `{"level":"info","ts":"…","msg":"…",…}`, even if their end is truncated. */
 
 import { endOfString, unescaped, wholeWords } from './json-text.ts';
 import type { OpenLine } from './open-line.ts';
 import { copyOf } from './values.ts';
 
-/** The fields of a line, each read when it is asked for. */
+/** The fields of a line, which are parsed on demand. */
 export interface Fields {
-  /** As text, numbers too; undefined: absent, or cut. */
+  /** Returns a value as text, even a number. Returns undefined if the field is absent or truncated. */
   text(name: string): string | undefined;
-  /** Of a list of strings. */
+  /** Returns the items of a list of strings. */
   list(name: string): readonly string[];
 }
 
@@ -30,7 +30,7 @@ export function zapMessage(line: OpenLine, text: string): string | undefined {
   return end < text.length ? text.slice(from + 7, end) : wholeWords(text.slice(from + 7));
 }
 
-/** Whether a closing brace stands outside the strings of a record. */
+/** Returns whether the text has a closing brace outside its strings. */
 function isClosed(text: string): boolean {
   for (let i = 0; i < text.length; i++) {
     if (text.charCodeAt(i) === 125) return true;
@@ -41,10 +41,10 @@ function isClosed(text: string): boolean {
 
 const MEMBER_ID = /"local-member-id":"([1-9a-f][\da-f]{0,15})"/;
 
-/** The writer's id. While etcd starts, it writes `0`. */
+/** Returns the writer's ID. It skips the ID `0`, which etcd logs while it starts. */
 export const memberIdIn = (text: string): string | undefined => MEMBER_ID.exec(text)?.[1];
 
-/** Quotes within a value are escaped, so `"name":` is found at a field's beginning only. */
+/** Finds fields by a plain search. Quotes within a value are escaped, so `"name":` matches only a key. */
 export function fieldsOf(text: string): Fields {
   const valueAt = (name: string) => {
     const from = text.indexOf(`"${name}":`);

@@ -1,4 +1,4 @@
-/** What was done to a cluster, as far as its logs show it: crashes, pauses, slow disks and cut links, each as a command of the simulator. */
+/** Infers the faults of an incident from its logs, such as crashes, pauses, slow disks and cut links, as commands for the simulator. */
 import type { Finding } from '../diagnose/finding.ts';
 import type { Fact } from '../facts.ts';
 import type { Member } from '../members.ts';
@@ -10,19 +10,21 @@ export type FaultType = 'crash' | 'restart' | 'pause' | 'resume' | 'cut' | 'heal
 export interface Fault {
   readonly at: Micros;
   readonly type: FaultType;
-  /** Whom it is done to. */
+  /** The members that the fault affects. */
   readonly members: readonly Member[];
   readonly commands: readonly string[];
 }
 
+/** An observed run, with the simulated node that stands for each member. */
 interface NodeMapping {
   readonly run: ObservedRun;
-  /** Members that the simulator has, by their numbers. */
+  /** The node ID of each member that takes part in the replay. */
   readonly numbers: ReadonlyMap<Member, number>;
+  /** The election timeout. */
   readonly timeout: Micros;
 }
 
-/** In the order of time. */
+/** Returns the faults and their repairs in time order. */
 export function faultsOf(mapping: NodeMapping, findings: readonly Finding[]): readonly Fault[] {
   const faults = [
     ...processFaults(mapping),
@@ -33,14 +35,14 @@ export function faultsOf(mapping: NodeMapping, findings: readonly Finding[]): re
   return faults.sort((a, b) => a.at - b.at);
 }
 
-/** After a signal a leader transfers its leadership before it ends. */
+/** The time that a process gets between a signal and its simulated crash, in which a leader transfers its leadership. */
 const LAST_ACTS = 200 * MILLISECOND;
 
 function processFaults({ run, numbers }: NodeMapping): readonly Fault[] {
   return run.members.all.flatMap((member, i) => {
     const node = numbers.get(member);
     if (node === undefined) return [];
-    // Who refuses to start has no part in what follows.
+    // A process that failed to start never took part in Raft.
     const lifetimes = (run.lifetimes[i] ?? []).filter(({ how }) => how !== 'refused');
     return lifetimes.flatMap(({ to, how }, place): readonly Fault[] => {
       if (to === undefined) return [];
@@ -60,7 +62,9 @@ function transfers({ run, numbers }: NodeMapping): readonly Fault[] {
   });
 }
 
-/** Leaders without a majority, and who was on their side of the partition: all that had no part in the next election. */
+/**
+ * Returns a partition for each leader that lost its quorum. Its side holds the members that neither elected nor followed the next leader.
+ */
 function cutLeaders(mapping: NodeMapping): readonly Fault[] {
   const { run, numbers, timeout } = mapping;
   return written(run, 'no-quorum').flatMap(({ member: old, fact }): readonly Fault[] => {
@@ -68,7 +72,7 @@ function cutLeaders(mapping: NodeMapping): readonly Fault[] {
     if (old === undefined || next === undefined || !numbers.has(old) || next.votes.includes(old)) return [];
     const others = [...numbers.keys()].filter((member) => next.votes.includes(member) || follows(run, member, next.winner, next.at));
     const side = [...numbers.keys()].filter((member) => !others.includes(member));
-    // It had noticed nothing for an election timeout, or two.
+    // A partition is noticed after one or two election timeouts.
     const from = Math.min(fact.at, next.at) - 1.5 * timeout;
     return partition(mapping, side, from, contact(side, others, next.at));
   });
@@ -80,7 +84,7 @@ function follows(run: ObservedRun, member: Member, leader: Member, at: Micros): 
   );
 }
 
-/** What a diagnosis says was wrong. */
+/** Returns the faults that reproduce a finding. */
 function faultsBehind(mapping: NodeMapping, { code, from, onset = from, to, members, span, isHarmless }: Finding): readonly Fault[] {
   const { numbers, timeout } = mapping;
   if (isHarmless === true) return [];
@@ -134,7 +138,7 @@ function period(
   return to === undefined ? [fault(from, type)] : [fault(from, type), fault(Math.max(to, from), REPAIRS[type])];
 }
 
-/** When one of them first wrote of a message from the other side. */
+/** Returns the first time after `after` at which a member of either side logged a message from the other side. */
 function contact(side: readonly Member[], others: readonly Member[], after: Micros): Micros | undefined {
   const first = (writers: readonly Member[], about: readonly Member[]) =>
     writers.flatMap(({ facts }) => {

@@ -1,4 +1,4 @@
-/** The same incident in the simulator: as many members, the same settings, and the same faults at the same moments. */
+/** Replays an incident in the simulator, with the same voters, settings and faults. */
 import { type Beat, readScenarioFile, runScenarioFile, type Scenario } from '#scenario';
 import { type Frame, type FrameNumber, LIMITS, leaderOf } from '#sim';
 import type { Finding } from '../diagnose/finding.ts';
@@ -17,27 +17,27 @@ export interface ReplayedFault {
 
 export interface Replay {
   readonly scenario: Scenario;
-  /** Where it is worth looking first: before the first fault. */
+  /** The frame to show first, shortly before the first fault. */
   readonly frame: FrameNumber;
   readonly faults: readonly ReplayedFault[];
-  /** Names of the members by the number of their node, from 1. */
+  /** The members' labels. Node 1 stands for the first one. */
   readonly members: readonly string[];
-  /** Who led, one after the other: in the cluster, and in the simulator. */
+  /** The successive leaders in the real cluster. `simulated` lists those of the replay. */
   readonly leaders: readonly string[];
   readonly simulated: readonly string[];
-  /** Times without an event are shorter than they were. */
+  /** Whether long gaps between faults were shortened. */
   readonly isShortened: boolean;
 }
 
-/** The first election, and some time to look at the cluster as it was. */
+/** The simulated time before the first fault, in which the first leader is elected and the healthy cluster is shown. */
 const BEFORE = 3 * SECOND;
 const AFTER = 5 * SECOND;
 const MOST_QUIET = 20 * SECOND;
 const MOST_FAULTS = 60;
-/** Elections are won by chance: of so many seeds the one that comes closest. */
+/** The number of seeds to try. Election winners are random, so the seed whose leaders best match the real ones is used. */
 const SEEDS = 12;
 
-/** Undefined: these logs show nothing that the simulator could do. */
+/** Returns the replay, or undefined if the logs show no incident that the simulator can reproduce. */
 export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay | undefined {
   const led = run.leaderPeriods.filter(({ leader }) => leader !== undefined);
   const first = led.findLast(({ from }) => from <= run.settledAt) ?? led[0];
@@ -89,7 +89,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
   return best?.replay;
 }
 
-/** Times of the simulation for the faults; long quiet is cut short. */
+/** Returns the simulated time of each fault. Long gaps between faults are shortened. */
 function momentsOf(faults: readonly Fault[]): { readonly times: readonly Micros[]; readonly isShortened: boolean } {
   let isShortened = false;
   let time = BEFORE;
@@ -122,10 +122,10 @@ function faultsAt(faults: readonly Fault[], beats: readonly Beat[]): readonly Re
   });
 }
 
-/** As the members wrote them at their start; else those that etcd has by itself. */
+/** Returns the cluster's settings as the members logged them, or else etcd's defaults. */
 function settingsOf(run: ObservedRun) {
   const all = written(run, 'settings').map(({ fact }) => fact.settings);
-  // A line that was cut says 0.
+  // A truncated line gives a heartbeat interval of 0.
   const heartbeat = all.find((each) => each.heartbeat)?.heartbeat || 100 * MILLISECOND;
   const timeout = run.electionTimeout;
   const asked = written(run, 'asked').some(({ fact }) => fact.pre);
@@ -145,7 +145,7 @@ function settingsOf(run: ObservedRun) {
 
 function leadersIn(run: ObservedRun, { from, leader }: LeaderPeriod, numbers: ReadonlyMap<Member, number>): readonly string[] {
   const before = run.elections.findLast(({ at }) => at <= from + SECOND);
-  // Its election may have been before the logs begin.
+  // The first leader may have been elected before the logs begin.
   const first = before === undefined && leader !== undefined ? [leader.label] : [];
   const elected = run.elections
     .filter((election) => (election === before || election.at > from + SECOND) && numbers.has(election.winner))
