@@ -42,9 +42,10 @@ function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[]
     if (fact.type !== 'campaign' || fact.at < run.settledAt) continue;
     const leader = leaderAt(run, fact.at);
     // Other diagnoses cover a cluster without a leader, a member that was the leader, and one that was cut off with an old leader.
-    const isElsewhere =
-      leader === undefined ? !isLeaderUnknown(run, fact.at) || followed === member : leader === member || (followed ?? leader) !== leader;
-    if (isElsewhere) continue;
+    const isLeaderless = leader === undefined && !isLeaderUnknown(run, fact.at);
+    const wasLeader = (leader ?? followed) === member;
+    const followedOldLeader = leader !== undefined && followed !== undefined && followed !== leader;
+    if (isLeaderless || wasLeader || followedOldLeader) continue;
     rows.at(-1)?.push(fact);
   }
   return rows.filter((row) => row.length >= ROW);
