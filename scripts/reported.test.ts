@@ -46,8 +46,8 @@ function answered(name: string, step: number, question: string): string {
   const asked = offered.find((each) => questionText(EN, frame, each) === question);
   if (asked === undefined) throw new Error(`There is no such question: ${question}`);
   const frameAt = (number: number) => frames[number] as Frame;
-  const { answer, eyes } = whyNot(asked, { frame, frameAt, setup: scenario.cluster, text: EN });
-  return [answer, ...eyes.flatMap(({ checks }) => checks.filter(({ holds }) => !holds).map(({ detail }) => detail))].join(' ');
+  const { answer, checkGroups } = whyNot(asked, { frame, frameAt, setup: scenario.cluster, text: EN });
+  return [answer, ...checkGroups.flatMap(({ checks }) => checks.filter(({ holds }) => !holds).map(({ detail }) => detail))].join(' ');
 }
 
 describe('what is said of an event', () => {

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { FILE_CLAIMS, readScenarioFile, STEP_VERBS } from '#scenario';
 import { DAMAGE_PLACES, DEFAULT_SETUP, HEARTBEAT_WAYS, PLACEMENT_REACHES, POINTED_PANELS, POINTED_PARTS, ROLES, SENT_TYPES } from '#sim';
 import { EN } from '#view/text';
-import { STEP_KINDS } from '../../src/features/inside-node/core/step.ts';
+import { SUBSTEP_KINDS } from '../../src/features/inside-node/core/step.ts';
 import { EXPRESSION_WORDS } from '../../src/scenario/condition/names.ts';
 import { SETTINGS } from '../../src/scenario/file/cluster.ts';
 import { HIDDEN } from '../../src/scenario/file/lesson.ts';
@@ -119,7 +119,7 @@ test('the tables list every name, function and field of expressions, every prope
   expect(codeIn(SCENARIOS, 'Name').map(firstWord).sort()).toEqual(sortedSet([...names, ...functions]));
   expect(codeIn(SCENARIOS, 'Field').toSorted()).toEqual(sortedSet(fields));
   expect(codeIn(SCENARIOS, 'Group', 1).toSorted()).toEqual(sortedSet(Object.keys(PROPERTIES_EN)));
-  expect(codeIn(LESSONS, 'Part', 1).toSorted()).toEqual(sortedSet(STEP_KINDS));
+  expect(codeIn(LESSONS, 'Part', 1).toSorted()).toEqual(sortedSet(SUBSTEP_KINDS));
 });
 
 test('the tables list every option with its default', () => {

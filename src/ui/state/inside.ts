@@ -1,4 +1,4 @@
-/** Entering and leaving the "Inside a node" view, and stepping through the small steps that it shows. */
+/** Entering and leaving the "Inside a node" view, and stepping through the substeps that it shows. */
 
 import type { NodeId } from '#raft';
 import { isNodeView, type LessonStep, type StageView } from '#scenario';
@@ -10,10 +10,10 @@ import { runState, sessionState } from './run-state.ts';
 import { useStageScene } from './stage-scene.ts';
 import { describeStep } from './step.ts';
 
-/** A small step that a lesson explains. */
+/** A substep that a lesson explains. */
 type InsideStep = NonNullable<LessonStep['inside']>;
 
-/** Moves one small step. Returns false if there is none in that direction. */
+/** Moves one substep. Returns false if there is none in that direction. */
 type Walk = (by: 1 | -1) => boolean;
 const walker = sessionState<{ readonly walk: Walk | undefined }>({ walk: undefined });
 
@@ -31,13 +31,13 @@ export function nodeInside(session: Session): NodeId {
   return nodeOfView(currentView(session));
 }
 
-/** Returns the small step that a lesson shows, unless the user has chosen another view or node. */
+/** Returns the substep that a lesson shows, unless the user has chosen another view or node. */
 export function useLed(): InsideStep | undefined {
   const step = useStageScene(({ inside }) => inside);
   return useSessionState(({ view }) => view === null) ? step : undefined;
 }
 
-/** Returns true if the reader cannot go through the small steps. */
+/** Returns true if the reader cannot go through the substeps. */
 export function useIsWatched(): boolean {
   return useStageScene(({ isWatched }) => isWatched);
 }

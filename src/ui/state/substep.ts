@@ -3,21 +3,21 @@ import { useLayoutEffect } from 'react';
 import { useSession } from './context/use-session.ts';
 import { sessionState } from './run-state.ts';
 
-export interface Substep {
+export interface SubstepNarration {
   readonly headline: string;
   readonly reason: string;
   /** A scene opens at this substep, so its name and note keep their places. */
   readonly isScene: boolean;
 }
 
-const shown = sessionState<{ readonly substep: Substep | undefined }>({ substep: undefined });
+const shown = sessionState<{ readonly substep: SubstepNarration | undefined }>({ substep: undefined });
 
-export function useSubstep(): Substep | undefined {
+export function useSubstep(): SubstepNarration | undefined {
   return shown.useValue().substep;
 }
 
 /** Undefined leaves the narration to the step. */
-export function useNarrateSubstep(substep: Substep | undefined): void {
+export function useNarrateSubstep(substep: SubstepNarration | undefined): void {
   const session = useSession();
   const { headline, reason = '', isScene = false } = substep ?? {};
   useLayoutEffect(() => {

@@ -56,7 +56,7 @@ interface Walk {
   readonly frameAt: (number: FrameNumber) => Frame;
 }
 
-interface Step {
+interface CauseStep {
   readonly link: ChainLink;
   /** Which of the things that the cause did is meant. */
   readonly about: Message | undefined;
@@ -69,7 +69,7 @@ function rootOf({ event }: Frame): ChainRoot {
 }
 
 /** The cause of what `frame` did; of its sending `about`, if that is given. Undefined for a root. */
-function causeOf(walk: Walk, frame: Frame, about: Message | undefined): Step | undefined {
+function causeOf(walk: Walk, frame: Frame, about: Message | undefined): CauseStep | undefined {
   const { event } = frame;
   const causes = causesOf(walk.causality, frame.number);
   switch (event.type) {
@@ -96,7 +96,7 @@ function causeOf(walk: Walk, frame: Frame, about: Message | undefined): Step | u
   }
 }
 
-function otherCause(frame: FrameNumber | undefined, passage: Passage): Step | undefined {
+function otherCause(frame: FrameNumber | undefined, passage: Passage): CauseStep | undefined {
   return frame === undefined ? undefined : { link: { frame, passage }, about: undefined };
 }
 

@@ -4,5 +4,5 @@ export { causeChain, foldChain } from './chain.ts';
 export type { Ground } from './grounds.ts';
 export { groundOfRule, groundsOf, paperGroundsOf } from './grounds.ts';
 export { whyNot } from './not.ts';
-export type { Check, Eyes, Question, WhyNot } from './not-checks.ts';
+export type { Check, CheckGroup, Question, WhyNot } from './not-checks.ts';
 export { questionsFor, questionText } from './not-questions.ts';

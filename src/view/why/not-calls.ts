@@ -3,7 +3,7 @@ import type { Message, NodeId } from '#raft';
 import type { ClientCall, Frame, FrameNumber } from '#sim';
 import { nodeOf } from '#sim';
 import type { Cause, Check, WhyNot, WhyNotContext } from './not-checks.ts';
-import { check, flightText, framesSince, lookBack, unsentCause, upCheck, wayCheck } from './not-checks.ts';
+import { check, flightText, framesSince, linkCheck, lookBack, unsentCause, upCheck } from './not-checks.ts';
 
 /** The frame of the call's latest attempt. */
 export function askedAt(call: ClientCall, context: WhyNotContext): Frame {
@@ -43,7 +43,7 @@ export function missingMessage(context: WhyNotContext, decided: Frame, to: NodeI
   if (unsent !== undefined) return unsent;
   const message = sent && sentBy(sent)[0]?.message;
   const obstacles =
-    message === undefined ? [] : [wayCheck(context, message.from, to, [message.type]), upCheck(context, nodeOf(frame.nodes, to), to)];
+    message === undefined ? [] : [linkCheck(context, message.from, to, [message.type]), upCheck(context, nodeOf(frame.nodes, to), to)];
   const obstacle = obstacles.find((each) => !each.holds);
   const lost = text.why.not.served.notReached(to);
   return obstacle === undefined

@@ -4,8 +4,8 @@ import { RULES } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, lastIndexOf, leaderOf, nodeOf, storedOn } from '#sim';
 import { commitAt } from '../summary/summary.ts';
-import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, flightBetween, flightText, isPaper, termAt, upCheck, wayCheck } from './not-checks.ts';
+import type { Check, CheckGroup, Question, WhyNot, WhyNotContext } from './not-checks.ts';
+import { answerOf, check, flightBetween, flightText, isPaper, linkCheck, termAt, upCheck } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-committed' }>;
 
@@ -20,13 +20,18 @@ export function whyNotCommitted(asked: Asked, context: WhyNotContext): WhyNot {
   if (committed?.term === term && knowing.length > 0) return committedAlready(title, asked, knowing, own, context);
   const leader = own?.health === 'up' && own.state === 'StateLeader' ? own : leaderOf(frame);
   const nobody = check(false, 'no-leader', words.someoneLeads, words.noLeader);
-  const eyes =
+  const checkGroups =
     leader === undefined
-      ? [{ title: words.eyes.nobody, checks: [nobody] }]
-      : [leaderEyes(asked, leader, context), ...(termAt(leader, index, term) === term ? [othersEyes(asked, leader, context)] : [])];
-  if (committed?.term === term) return { title, reason: 'commit-forgotten', answer: words.committed.forgotten(committed.node), eyes };
-  if (committed !== undefined) return { title, reason: 'superseded', answer: words.committed.superseded(index, committed.term), eyes };
-  const answer = answerOf(title, eyes, { reason: 'not-stored', answer: words.committed.notRecounted });
+      ? [{ title: words.groupTitles.nobody, checks: [nobody] }]
+      : [
+          leaderCheckGroup(asked, leader, context),
+          ...(termAt(leader, index, term) === term ? [othersCheckGroup(asked, leader, context)] : []),
+        ];
+  if (committed?.term === term)
+    return { title, reason: 'commit-forgotten', answer: words.committed.forgotten(committed.node), checkGroups };
+  if (committed !== undefined)
+    return { title, reason: 'superseded', answer: words.committed.superseded(index, committed.term), checkGroups };
+  const answer = answerOf(title, checkGroups, { reason: 'not-stored', answer: words.committed.notRecounted });
   const unheard = leader === undefined || answer.reason !== 'not-stored' ? [] : unheardOf(asked, leader, frame);
   return unheard.length === 0 ? answer : { ...answer, answer: text.screen.sentences([answer.answer, words.committed.unheard(unheard)]) };
 }
@@ -40,13 +45,13 @@ function committedAlready(
 ): WhyNot {
   const { committed } = text.why.not;
   const ids = knowing.map((each) => each.id);
-  if (own === undefined || ids.includes(node)) return { title, reason: 'already', answer: committed.already(ids), eyes: [] };
+  if (own === undefined || ids.includes(node)) return { title, reason: 'already', answer: committed.already(ids), checkGroups: [] };
   const told = check(false, 'not-learned', committed.told(node), committed.toldUpTo(node, own.commit), { rule: 'followerCommit' });
-  const eyes = [{ title: text.why.not.eyes.node(node), checks: [told] }];
-  return { title, reason: 'not-learned', answer: committed.notLearned(node, own.commit, ids), eyes };
+  const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks: [told] }];
+  return { title, reason: 'not-learned', answer: committed.notLearned(node, own.commit, ids), checkGroups };
 }
 
-function leaderEyes({ index, term }: Asked, leader: NodeView, { frame, text }: WhyNotContext): Eyes {
+function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, text }: WhyNotContext): CheckGroup {
   const words = text.why.not;
   const { id, log } = leader;
   const current = leaderOf(frame);
@@ -66,7 +71,7 @@ function leaderEyes({ index, term }: Asked, leader: NodeView, { frame, text }: W
       termCheck(index, term, leader, text.why.not.committed),
     );
   }
-  return { title: stale ? words.eyes.stale(id, leader.term) : words.eyes.leader(id), checks };
+  return { title: stale ? words.groupTitles.stale(id, leader.term) : words.groupTitles.leader(id), checks };
 }
 
 /** Entries of earlier terms are committed only below one of the leader's own (paper 5.4.2). */
@@ -98,8 +103,8 @@ const votersOf = (leader: NodeView): readonly NodeId[] =>
 const isDurable = ({ durable, log }: NodeView, index: Index): boolean => durable.last.index >= index || log.snapshot.index >= index;
 
 /** Voter by voter: has it the entry on disk, and does the leader know? */
-function othersEyes(asked: Asked, leader: NodeView, context: WhyNotContext): Eyes {
-  return { title: context.text.why.not.eyes.others, checks: votersOf(leader).map((id) => voterCheck(id, asked, leader, context)) };
+function othersCheckGroup(asked: Asked, leader: NodeView, context: WhyNotContext): CheckGroup {
+  return { title: context.text.why.not.groupTitles.others, checks: votersOf(leader).map((id) => voterCheck(id, asked, leader, context)) };
 }
 
 function voterCheck(id: NodeId, asked: Asked, leader: NodeView, context: WhyNotContext): Check {
@@ -125,14 +130,14 @@ function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, c
     if (!isDurable(node, index) || id === leader.id) return committed.inMemory(id);
     const types = isPaper(context) ? (['MsgAppResp', 'MsgHeartbeatResp'] as const) : (['MsgAppResp'] as const);
     const answer = flightBetween(frame, id, leader.id, types, ({ message }) => !message.reject && message.index >= index);
-    const back = wayCheck(context, id, leader.id, ['MsgAppResp']);
+    const back = linkCheck(context, id, leader.id, ['MsgAppResp']);
     const how = answer !== undefined ? flightText(context, answer).detail : back.holds ? '' : back.detail;
     return `${committed.answerMissing(id)}${how === '' ? '' : ` ${how}`}`;
   }
   const coming = flightBetween(frame, leader.id, id, ['MsgApp', 'MsgSnap'], ({ message }) => {
     return message.type === 'MsgSnap' || (message.index < index && message.index + message.entries.length >= index);
   });
-  const way = wayCheck(context, leader.id, id, ['MsgApp', 'MsgSnap']);
+  const way = linkCheck(context, leader.id, id, ['MsgApp', 'MsgSnap']);
   const how = coming !== undefined ? flightText(context, coming).detail : way.holds ? '' : way.detail;
   const there = own === undefined ? committed.notThere(id, lastIdOf(node.log)) : committed.otherThere(id, own);
   return `${there}${how === '' ? '' : ` ${how}`}`;

@@ -4,7 +4,7 @@ import type { ClientCall, Frame, NodeView } from '#sim';
 import { decides, halvesOf, nodeOf } from '#sim';
 import { isVoter } from '../network/reach.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
-import type { Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
+import type { Check, CheckGroup, WhyNot, WhyNotContext } from './not-checks.ts';
 import { answerOf, check, framesSince, termAt, upCheck, writeTimeLeft } from './not-checks.ts';
 import type { Confirmation } from './read-confirmation.ts';
 import { confirmationOf, isOnlyVoter, isSameLeadership } from './read-confirmation.ts';
@@ -18,12 +18,12 @@ interface Read {
 /** The conditions that one copy of the request has met, by who knows them. */
 interface Path {
   readonly own: readonly Check[];
-  readonly others: readonly Eyes[];
+  readonly others: readonly CheckGroup[];
 }
 
 export function whyNotRead(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const { eyes, served } = text.why.not;
+  const { groupTitles, served } = text.why.not;
   const { node: id } = call;
   const lead = nodeOf(asked.nodes, id)?.lead ?? 0;
   const isDropped = asked.facts.some(({ type }) => type === 'RequestDropped');
@@ -37,9 +37,9 @@ export function whyNotRead(title: string, call: ClientCall, asked: Frame, contex
   ];
   const paths = isDropped || !knows.holds ? [] : pathsOf({ call, asked, context });
   const answers = paths.map(({ own, others }) =>
-    answerOf(title, [{ title: eyes.node(id), checks: [...first, ...own] }, ...others], UNEXPLAINED),
+    answerOf(title, [{ title: groupTitles.node(id), checks: [...first, ...own] }, ...others], UNEXPLAINED),
   );
-  return mostHopeful(answers) ?? answerOf(title, [{ title: eyes.node(id), checks: first }], UNEXPLAINED);
+  return mostHopeful(answers) ?? answerOf(title, [{ title: groupTitles.node(id), checks: first }], UNEXPLAINED);
 }
 
 /** Every path ends with a condition that fails. */
@@ -60,7 +60,7 @@ function pathsOf(read: Read): readonly Path[] {
     const { id, state, lead } = nodeOf(reached.nodes, handlerIn(reached)) as NodeView;
     const arrived =
       reached === asked ? [] : [check(true, '', served.reached(id), served.reachedAt(reached.number), { frame: reached.number })];
-    if (state === 'StateLeader') return { own: arrived, others: leaderEyes(read, reached) };
+    if (state === 'StateLeader') return { own: arrived, others: leaderCheckGroups(read, reached) };
     if (state !== 'StateFollower' || lead === 0) {
       return {
         own: [...arrived, check(false, 'leader-changed', context.text.why.not.thisLeads(id), served.leaderChanged(id))],
@@ -72,19 +72,19 @@ function pathsOf(read: Read): readonly Path[] {
   });
 }
 
-function leaderEyes(read: Read, reached: Frame): readonly Eyes[] {
+function leaderCheckGroups(read: Read, reached: Frame): readonly CheckGroup[] {
   const { call, context } = read;
   const words = context.text.why.not;
   const id = handlerIn(reached);
   const [then, now] = [nodeOf(reached.nodes, id) as NodeView, nodeOf(context.frame.nodes, id) as NodeView];
   const confirmation = confirmationOf(reached, id === call.node, context);
   const steps = [committedCheck(now, confirmation, context), confirmedCheck(now, confirmation, context)];
-  const title = words.eyes.leader(id);
+  const title = words.groupTitles.leader(id);
   // A confirmed read stays valid, whoever is leader later.
   if (confirmation.confirmed !== undefined) {
     return [
       { title, checks: steps },
-      { title: words.eyes.node(call.node), checks: replyChecks(read, confirmation.confirmed, confirmation.index) },
+      { title: words.groupTitles.node(call.node), checks: replyChecks(read, confirmation.confirmed, confirmation.index) },
     ];
   }
   const isKept = confirmation.started === undefined && now.health === 'up' && now.incarnation === then.incarnation;

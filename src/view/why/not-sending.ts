@@ -2,8 +2,8 @@
 import type { MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { firstIndexOf, lastIndexOf, nodeOf } from '#sim';
-import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, isPaper, lastArrival, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
+import type { Check, CheckGroup, Question, WhyNot, WhyNotContext } from './not-checks.ts';
+import { answerOf, check, isPaper, lastArrival, linkCheck, upCheck, writeTimeLeft } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-sending' }>;
 type ProgressView = NodeView['progress'][number];
@@ -16,30 +16,30 @@ export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
   const words = text.why.not;
   const { node: id, to } = asked;
   const title = words.question.sending(id, to);
-  if (id === to) return { title, reason: 'self', answer: words.sending.self, eyes: [] };
+  if (id === to) return { title, reason: 'self', answer: words.sending.self, checkGroups: [] };
   const leader = nodeOf(frame.nodes, id);
   const up = upCheck(context, leader, id);
   if (leader === undefined || !up.holds)
-    return answerOf(title, [{ title: words.eyes.node(id), checks: [up] }], { reason: 'down', answer: '' });
-  const network = networkEyes(asked, context);
+    return answerOf(title, [{ title: words.groupTitles.node(id), checks: [up] }], { reason: 'down', answer: '' });
+  const network = networkCheckGroup(asked, context);
   if (leader.state !== 'StateLeader') {
     const leads = check(false, 'not-leader', words.thisLeads(id), words.doesNotLead(id, leader.lead));
-    return answerOf(title, [{ title: words.eyes.node(id), checks: [up, leads] }, network], { reason: 'not-leader', answer: '' });
+    return answerOf(title, [{ title: words.groupTitles.node(id), checks: [up, leads] }, network], { reason: 'not-leader', answer: '' });
   }
   const peer = leader.progress.find((each) => each.id === to);
-  const eyes = [leaderEyes(asked, leader, peer, context), network, followerEyes(asked, leader, context)];
+  const checkGroups = [leaderCheckGroup(asked, leader, peer, context), network, followerCheckGroup(asked, leader, context)];
   const sent = flyingTo(frame, asked);
   const otherwise =
     sent > 0
       ? { reason: 'already', answer: words.sending.sends(sent) }
       : { reason: 'soon', answer: isPaper(context) ? words.sending.withNextHeartbeat : words.sending.could };
-  const answer = answerOf(title, eyes, otherwise);
+  const answer = answerOf(title, checkGroups, otherwise);
   // What the leader cannot know is named too: its own view alone would leave people wondering why it waits.
-  const cause = eyes
+  const cause = checkGroups
     .slice(1)
     .flatMap((each) => each.checks)
     .find((each) => !each.holds);
-  const ownFails = eyes[0]?.checks.some((each) => !each.holds) === true;
+  const ownFails = checkGroups[0]?.checks.some((each) => !each.holds) === true;
   return ownFails && cause !== undefined ? { ...answer, answer: `${answer.answer} ${cause.detail}` } : answer;
 }
 
@@ -50,11 +50,11 @@ function flyingTo({ flights }: Frame, { node, to }: Asked): number {
 }
 
 /** The conditions of the core's sendAppend, in its order (thesis 10.2.1, etcd). */
-function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | undefined, context: WhyNotContext): Eyes {
+function leaderCheckGroup({ node, to }: Asked, leader: NodeView, peer: ProgressView | undefined, context: WhyNotContext): CheckGroup {
   const { frame, setup, text } = context;
   const words = text.why.not;
   const { sending } = words;
-  const title = words.eyes.leader(node);
+  const title = words.groupTitles.leader(node);
   const leads = check(true, '', words.thisLeads(node), words.leads(node, leader.term));
   if (isPaper(context) && peer !== undefined) return { title, checks: [leads, nextIndexCheck(leader, peer, context)] };
   const memberDetail = peer === undefined ? sending.strangerDetail(to) : sending.memberDetail(to);
@@ -139,15 +139,15 @@ function entriesCheck(leader: NodeView, peer: ProgressView, { text }: WhyNotCont
 }
 
 /** What lies between them. */
-function networkEyes({ node, to }: Asked, context: WhyNotContext): Eyes {
-  const { eyes } = context.text.why.not;
+function networkCheckGroup({ node, to }: Asked, context: WhyNotContext): CheckGroup {
+  const { groupTitles } = context.text.why.not;
   return {
-    title: eyes.network(node, to),
-    checks: [wayCheck(context, node, to, ['MsgApp', 'MsgSnap']), wayCheck(context, to, node, ['MsgAppResp'])],
+    title: groupTitles.network(node, to),
+    checks: [linkCheck(context, node, to, ['MsgApp', 'MsgSnap']), linkCheck(context, to, node, ['MsgAppResp'])],
   };
 }
 
-function followerEyes({ node, to }: Asked, leader: NodeView, context: WhyNotContext): Eyes {
+function followerCheckGroup({ node, to }: Asked, leader: NodeView, context: WhyNotContext): CheckGroup {
   const { frame, frameAt, setup, text } = context;
   const words = text.why.not;
   const { sending } = words;
@@ -163,5 +163,5 @@ function followerEyes({ node, to }: Asked, leader: NodeView, context: WhyNotCont
     check(recent(heard), 'silent', sending.hears(to), heardText, { frame: heard?.number ?? 0 }),
     check(recent(replied), 'silent', sending.replies(to), repliedText, { frame: replied?.number ?? 0 }),
   ];
-  return { title: words.eyes.node(to), checks };
+  return { title: words.groupTitles.node(to), checks };
 }

@@ -16,10 +16,10 @@ export function whyNotServed(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
   const { served, question } = text.why.not;
   const call = frame.calls.find((each) => each.call === asked.call);
-  if (call === undefined) return { title: question.served(''), reason: 'unknown', answer: served.gaveUp, eyes: [] };
+  if (call === undefined) return { title: question.served(''), reason: 'unknown', answer: served.gaveUp, checkGroups: [] };
   const title = question.served(opText(text, call.op));
   if (call.status === 'answered' && call.result !== undefined && (call.result.ok || call.result.reason !== 'dropped')) {
-    return { title, reason: 'already', answer: served.already(resultText(text, call.op, call.result)), eyes: [] };
+    return { title, reason: 'already', answer: served.already(resultText(text, call.op, call.result)), checkGroups: [] };
   }
   const answer = latestAttempt(title, call, context);
   const hasOthers = call.attempts > 1 && call.status === 'pending';
@@ -31,12 +31,12 @@ function latestAttempt(title: string, call: ClientCall, context: WhyNotContext):
   const { served } = text.why.not;
   const asked = askedAt(call, context);
   const produced = call.status === 'unknown' ? lookBack(context, (each) => producesResult(each, call, asked), asked.number) : undefined;
-  if (produced !== undefined) return { title, reason: 'too-late', answer: served.tooLate(call.node, produced.number), eyes: [] };
+  if (produced !== undefined) return { title, reason: 'too-late', answer: served.tooLate(call.node, produced.number), checkGroups: [] };
   // The paper's algorithm also puts reads into the log.
   if (call.op.type === 'get' && !isPaper(context)) return whyNotRead(title, call, asked, context);
   if (!asked.facts.some(({ type }) => type === 'RequestDropped')) return whyNotWritten(title, call, asked, context);
   const because = dropReason({ frame: asked, text }) ?? (isPaper(context) ? served.notLeader : served.removedLeader);
-  return { title, reason: 'dropped', answer: served.writeDropped(call.node, because), eyes: [] };
+  return { title, reason: 'dropped', answer: served.writeDropped(call.node, because), checkGroups: [] };
 }
 
 /** After a restart the node applies the entry again, but for no client. */

@@ -7,7 +7,7 @@ import { halvesOf, nodeOf } from '#sim';
 import type { AnyFact, FactOf } from '../frame/fact-types.ts';
 import { roleOf } from '../frame/looks.ts';
 import { isWriting } from '../step/elections/campaign.ts';
-import type { Cause, Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
+import type { Cause, Check, CheckGroup, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import {
   answerOf,
   check,
@@ -15,10 +15,10 @@ import {
   flightText,
   isPaper,
   lastArrival,
+  linkCheck,
   lookBack,
   unsentCause,
   upCheck,
-  wayCheck,
 } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-voting' }>;
@@ -30,8 +30,8 @@ export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
   const { node } = asked;
   const candidate = asked.candidate > 0 ? asked.candidate : candidateFor(node, context);
   const title = words.question.voting(node, candidate);
-  if (candidate === 0) return { title, reason: 'nobody-stands', answer: words.voting.nobodyStands, eyes: [] };
-  if (candidate === node) return { title, reason: 'self', answer: words.voting.self(node), eyes: [] };
+  if (candidate === 0) return { title, reason: 'nobody-stands', answer: words.voting.nobodyStands, checkGroups: [] };
+  if (candidate === node) return { title, reason: 'self', answer: words.voting.self(node), checkGroups: [] };
   const stander = nodeOf(frame.nodes, candidate);
   const found = lookBack(context, (each) => verdictIn(each, node, candidate) !== undefined);
   const verdict = found === undefined ? undefined : verdictIn(found, node, candidate);
@@ -42,11 +42,13 @@ export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
     standsNow(stander) &&
     (verdictTerm(found) < askedTerm(stander) || (isPreVote && stander.state === 'StateCandidate'));
   if (verdict === undefined || found === undefined || old) return notAsked(title, node, candidate, context);
-  const eyes = [voterEyes(verdict, found, context), candidateEyes(candidate, context)].filter((each) => each !== undefined);
-  const first = eyes[0]?.checks.find((each) => !each.holds);
-  if (first !== undefined) return { title, reason: first.reason, answer: first.detail, eyes };
+  const checkGroups = [voterCheckGroup(verdict, found, context), candidateCheckGroup(candidate, context)].filter(
+    (each) => each !== undefined,
+  );
+  const first = checkGroups[0]?.checks.find((each) => !each.holds);
+  if (first !== undefined) return { title, reason: first.reason, answer: first.detail, checkGroups };
   const granted = isPreVote ? words.voting.alreadyPre : words.voting.already;
-  return { title, reason: 'already', answer: granted(node, candidate, verdictTerm(found)), eyes };
+  return { title, reason: 'already', answer: granted(node, candidate, verdictTerm(found)), checkGroups };
 }
 
 function standsNow(node: NodeView | undefined): node is NodeView {
@@ -80,7 +82,7 @@ function verdictTerm({ event }: Frame): number {
 }
 
 /** The rules in the order in which the core asks them, as they stood at the verdict. */
-function voterEyes(verdict: Verdict, found: Frame, context: WhyNotContext): Eyes {
+function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext): CheckGroup {
   const { text } = context;
   const words = text.why.not.voting;
   const { node, candidate, term, last, candidateLast } = verdict;
@@ -103,7 +105,7 @@ function voterEyes(verdict: Verdict, found: Frame, context: WhyNotContext): Eyes
   const detail = upToDate ? words.upToDateDetail(candidate, candidateLast, last) : words.behindDetail(candidate, candidateLast, last);
   checks.push(check(upToDate, 'log-behind', words.upToDate, detail, { rule: 'isUpToDate' }));
   if (verdict.type === 'VoteCast') checks.push(...answerChecks(verdict, found, context));
-  return { title: text.why.not.eyes.node(node), checks };
+  return { title: text.why.not.groupTitles.node(node), checks };
 }
 
 function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: number, { text }: WhyNotContext): Check {
@@ -142,7 +144,7 @@ function answerChecks(verdict: Verdict, found: Frame, context: WhyNotContext): r
   // A reply that was sent was persisted first, whatever has happened to the disk since.
   const durable = pre || unsent === undefined || voter === undefined || (unsent.reason !== 'down' && !isWriting(voter, term, candidate));
   const flight = flightBetween(frame, node, candidate, [type], fits);
-  const way = wayCheck(context, node, candidate, [type]);
+  const way = linkCheck(context, node, candidate, [type]);
   const lost = way.holds ? { reason: 'lost', detail: words.notArrived(candidate) } : way;
   const missing = flight === undefined ? (asWriting(unsent) ?? lost) : flightText(context, flight);
   const writing = durable ? words.durableDetail : unsent?.reason === 'disk' ? words.writing(node) : missing.detail;
@@ -170,15 +172,17 @@ function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNo
   const stands = standsNow(stander);
   const detail = stands ? words.standsFor(candidate, askedTerm(stander), stander.state === 'StatePreCandidate') : words.nobodyStands;
   const flight = flightBetween(frame, candidate, node, ['MsgVote', 'MsgPreVote']);
-  const way = wayCheck(context, candidate, node, [stander?.state === 'StatePreCandidate' ? 'MsgPreVote' : 'MsgVote']);
+  const way = linkCheck(context, candidate, node, [stander?.state === 'StatePreCandidate' ? 'MsgPreVote' : 'MsgVote']);
   const where = flight === undefined ? (way.holds ? notAskedYet(node, candidate, context) : way) : flightText(context, flight);
   const checks = [
     check(stands, 'nobody-stands', words.stands, detail),
     upCheck(context, nodeOf(frame.nodes, node), node),
     check(false, where.reason, words.asked(node), where.detail),
   ];
-  const eyes = [{ title: text.why.not.eyes.node(node), checks }, candidateEyes(candidate, context)].filter((each) => each !== undefined);
-  return answerOf(title, eyes, { reason: 'not-asked', answer: words.notAsked(candidate, node) });
+  const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks }, candidateCheckGroup(candidate, context)].filter(
+    (each) => each !== undefined,
+  );
+  return answerOf(title, checkGroups, { reason: 'not-asked', answer: words.notAsked(candidate, node) });
 }
 
 /** A candidate sends its requests only after it has persisted its own vote. */
@@ -198,11 +202,11 @@ function notAskedYet(node: NodeId, candidate: NodeId, context: WhyNotContext): C
   return asWriting(unsentCause(context, candidate, started)) ?? notAsked;
 }
 
-function candidateEyes(candidate: NodeId, { frame, text }: WhyNotContext): Eyes | undefined {
+function candidateCheckGroup(candidate: NodeId, { frame, text }: WhyNotContext): CheckGroup | undefined {
   const words = text.why.not;
   const node = nodeOf(frame.nodes, candidate);
   if (node === undefined) return undefined;
-  const title = words.eyes.candidate(candidate);
+  const title = words.groupTitles.candidate(candidate);
   if (!standsNow(node)) {
     return { title, checks: [check(false, 'moved', words.voting.stands, words.voting.moved(candidate, text.screen.role[roleOf(node)]))] };
   }

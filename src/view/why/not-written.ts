@@ -5,7 +5,7 @@ import type { ClientCall, Frame, NodeView } from '#sim';
 import { entryAt, firstIndexOf, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import { removedEntries } from '../step/replication/discarded.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
-import type { Cause, Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
+import type { Cause, Check, CheckGroup, WhyNot, WhyNotContext } from './not-checks.ts';
 import { check, flightText, isPaper, lookBack, upCheck } from './not-checks.ts';
 import { whyNotCommitted } from './not-committed.ts';
 
@@ -14,7 +14,7 @@ export function whyNotWritten(title: string, call: ClientCall, asked: Frame, con
   const { served } = text.why.not;
   const { sentences } = text.screen;
   const knows = knowsCheck(call, asked, context);
-  const eyes = (...checks: readonly Check[]): Eyes => ({ title: text.why.not.eyes.node(call.node), checks });
+  const groupOf = (...checks: readonly Check[]): CheckGroup => ({ title: text.why.not.groupTitles.node(call.node), checks });
   const copies = entriesOf(call, asked, context).map((entry) => ({
     entry,
     ...whyNotCommitted({ type: 'not-committed', node: call.node, ...entry }, context),
@@ -23,15 +23,20 @@ export function whyNotWritten(title: string, call: ClientCall, asked: Frame, con
   const found = committed ?? mostHopeful(copies);
   if (!knows.holds) {
     const answer = found === undefined ? knows.detail : sentences([knows.detail, found.answer]);
-    return { title, reason: knows.reason, answer, eyes: [eyes(knows), ...(found?.eyes ?? [])] };
+    return { title, reason: knows.reason, answer, checkGroups: [groupOf(knows), ...(found?.checkGroups ?? [])] };
   }
   if (committed?.reason !== 'already') {
     const {
       reason,
       answer,
-      eyes: conditions,
+      checkGroups: conditions,
     } = committed ?? (mostHopeful([...copies, ...unappended(title, call, asked, context)]) as WhyNot);
-    return { title, reason, answer: sentences([call.op.type === 'get' ? served.throughLog : served.write, answer]), eyes: conditions };
+    return {
+      title,
+      reason,
+      answer: sentences([call.op.type === 'get' ? served.throughLog : served.write, answer]),
+      checkGroups: conditions,
+    };
   }
   const node = nodeOf(frame.nodes, call.node) as NodeView;
   const { index } = committed.entry;
@@ -39,7 +44,7 @@ export function whyNotWritten(title: string, call: ClientCall, asked: Frame, con
     node.applied >= index ? ['in-snapshot', served.inSnapshot(node.id)] : ['not-applied', served.notExecuted(index, node.applied)];
   const up = upCheck(context, node, node.id);
   const answer = up.holds || reason === 'in-snapshot' ? detail : sentences([detail, up.detail]);
-  return { title, reason, answer, eyes: [eyes(knows, check(false, reason, served.executed(node.id), detail))] };
+  return { title, reason, answer, checkGroups: [groupOf(knows, check(false, reason, served.executed(node.id), detail))] };
 }
 
 function isOfCall({ type, data }: Entry, call: number): boolean {
@@ -84,7 +89,7 @@ function unappended(title: string, call: ClientCall, asked: Frame, context: WhyN
   // A leader sends an entry before it has persisted it, so after its crash the entry may exist only in flight.
   const appends = frame.flights.filter(({ message, status }) => message.type === 'MsgApp' && status === 'flying' && carries(message));
   const causes = [...forwarded, ...appends.map((flight) => flightText(context, flight))];
-  return causes.map(({ reason, detail }) => ({ title, reason, answer: detail, eyes: [] }));
+  return causes.map(({ reason, detail }) => ({ title, reason, answer: detail, checkGroups: [] }));
 }
 
 /** Names the step at which a log last lost the call's entry. Without such a step, the request never reached a log. */

@@ -22,7 +22,7 @@ const others = (...ids: readonly number[]) => [1, 2, 3, 4, 5].filter((id) => !id
 const next = (id: number, by = 1) => ((id - 1 + by) % 5) + 1;
 
 function checksOf(answer: WhyNot, place = 0) {
-  return answer.eyes[place]?.checks.map((each) => each.holds);
+  return answer.checkGroups[place]?.checks.map((each) => each.holds);
 }
 
 /** Runs for that much virtual time. */
@@ -51,7 +51,7 @@ describe('why is this entry not committed?', () => {
     expect(answer.answer).toBe(`It is acknowledged by nodes ${pair[0]} and ${pair[1]} (2 of 3 needed).`);
     expect(checksOf(answer)).toEqual([true, true, false, true]);
     const cut = next(leader, 2);
-    const seen = answer.eyes[1]?.checks.find((each) => each.claim.startsWith(`Node ${cut} `));
+    const seen = answer.checkGroups[1]?.checks.find((each) => each.claim.startsWith(`Node ${cut} `));
     expect(seen?.detail).toContain(`The link from node ${leader} to node ${cut} is cut.`);
   });
 
@@ -64,7 +64,7 @@ describe('why is this entry not committed?', () => {
     expect(answer.answer).toContain(
       `The entry is from term ${term}, so the leader can commit it only together with an entry from its current term, ${own}.`,
     );
-    expect(answer.eyes[0]?.checks.find((each) => !each.holds)?.rule).toBe('mayCommit');
+    expect(answer.checkGroups[0]?.checks.find((each) => !each.holds)?.rule).toBe('mayCommit');
   });
 
   test('nobody leads', () => {
@@ -88,7 +88,7 @@ describe('why is this entry not committed?', () => {
     const answer = ask(world, committed(leader, 2, term));
     expect(answer.reason).toBe('superseded');
     // No check may count the acknowledgements of the entry that replaced it.
-    expect(JSON.stringify(ask(world, committed(asked, 2, term)).eyes)).not.toMatch(/acknowledged|commits it/);
+    expect(JSON.stringify(ask(world, committed(asked, 2, term)).checkGroups)).not.toMatch(/acknowledged|commits it/);
     expect(answer.answer).toMatch(/^It will never be committed: a different entry, from term \d, is already committed at index 2\.$/);
   });
 
@@ -154,7 +154,7 @@ describe('why does this node not vote?', () => {
     expect(answer.answer).toMatch(
       /^Node \d’s log ends at entry 1 of term \d; its own ends at entry 2 of term \d, so its own is more up-to-date \(same last term, longer log\)\.$/,
     );
-    expect(answer.eyes[1]?.title).toBe(`What node ${behind}, the candidate, knows`);
+    expect(answer.checkGroups[1]?.title).toBe(`What node ${behind}, the candidate, knows`);
   });
 
   test('it heard from a leader just now (CheckQuorum); the question is of an older term', () => {
@@ -239,7 +239,7 @@ describe('why is this node not leader?', () => {
     const answer = ask(world, leads(node));
     expect(answer.reason).toBe('follows');
     expect(answer.answer).toMatch(new RegExp(`^It follows node ${leader}, .* elapse in \\d+(\\.\\d)? ms\\.$`));
-    expect(answer.eyes[1]?.checks).toHaveLength(5);
+    expect(answer.checkGroups[1]?.checks).toHaveLength(5);
     world.act({ type: 'forget-leader', node });
     expect(ask(world, leads(node)).reason).toBe('timer');
     world.act({ type: 'pause', node });
@@ -261,7 +261,7 @@ describe('why is this node not leader?', () => {
     const answer = ask(world, leads(behind));
     expect(answer.reason).toBe('votes');
     expect(answer.answer).toBe(`It has votes from node ${behind} (1 of 3 needed).`);
-    const refused = answer.eyes[1]?.checks.find((each) => each.rule === 'isUpToDate');
+    const refused = answer.checkGroups[1]?.checks.find((each) => each.rule === 'isUpToDate');
     expect(refused?.detail).toMatch(/^Node \d denied its vote: Node \d’s log ends at entry 1 of term \d\. The voter’s log ends at entry 2/);
   });
 
@@ -272,8 +272,8 @@ describe('why is this node not leader?', () => {
     until(world, ({ nodes }) => nodes[alone - 1]?.state === 'StateCandidate' && nodes[alone - 1]?.votes.length === 1);
     const answer = ask(world, leads(alone));
     expect(answer.reason).toBe('votes');
-    expect(answer.eyes[1]?.checks.filter((each) => !each.holds)).toHaveLength(4);
-    expect(answer.eyes[1]?.checks[others(alone)[0] === 1 ? 0 : 1]?.detail).toMatch(/cut/);
+    expect(answer.checkGroups[1]?.checks.filter((each) => !each.holds)).toHaveLength(4);
+    expect(answer.checkGroups[1]?.checks[others(alone)[0] === 1 ? 0 : 1]?.detail).toMatch(/cut/);
   });
 
   test('it is a learner, or no member', () => {
@@ -377,7 +377,7 @@ describe('why does the leader not send?', () => {
     world.act(put(leader, 'x', '1'));
     world.act(put(leader, 'x', '2'));
     const answer = ask(world, sending(leader, next(leader)));
-    expect(answer.eyes[0]?.checks.find((each) => each.reason === 'disk')?.holds).toBe(false);
+    expect(answer.checkGroups[0]?.checks.find((each) => each.reason === 'disk')?.holds).toBe(false);
   });
 });
 
@@ -519,7 +519,7 @@ describe('why is this call not answered?', () => {
     until(world, ({ event }) => event.type === 'deliver' && event.flight.message.type === 'MsgReadIndex');
     const answer = ask(world, served(lastCall(world)));
     expect(answer.reason).toBe('on-its-way');
-    expect(answer.eyes[1]?.checks.find((each) => each.rule === 'mayTrustLease')?.holds).toBe(true);
+    expect(answer.checkGroups[1]?.checks.find((each) => each.rule === 'mayTrustLease')?.holds).toBe(true);
     expect(ask(world, served(99)).reason).toBe('unknown');
   });
 });

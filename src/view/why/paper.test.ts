@@ -33,9 +33,9 @@ function textsAt(frames, frame, setup, text) {
       text.messageName(namedType(message)),
     ]),
     ...frame.nodes.flatMap((node) => lines(nodeLine(node, frame.time, setup, text))),
-    ...answers.flatMap(({ answer, eyes }) => [
+    ...answers.flatMap(({ answer, checkGroups }) => [
       answer,
-      ...eyes.flatMap(({ checks }) => checks.flatMap(({ claim, detail }) => [claim, detail])),
+      ...checkGroups.flatMap(({ checks }) => checks.flatMap(({ claim, detail }) => [claim, detail])),
     ]),
   ];
 }

@@ -5,7 +5,7 @@
 import type { CallRecord, FrameNumber, VirtualTime } from '#sim';
 
 /** A moment at which a call begins or ends. */
-interface Moment {
+interface AxisMoment {
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
   /** Pixels from the left. */
@@ -14,7 +14,7 @@ interface Moment {
 
 export interface CallAxis {
   /** Ascending. */
-  readonly moments: readonly Moment[];
+  readonly moments: readonly AxisMoment[];
   readonly width: number;
 }
 
@@ -50,7 +50,7 @@ export function callAxis(calls: readonly CallRecord[], lengths: readonly number[
   const sum = steps.reduce((all, step) => all + step, 0);
   const fill = sum === 0 ? 1 : Math.max(1, (width - BEFORE - AFTER) / sum);
   let x = BEFORE;
-  const moments = ends.map(([frame, time], i): Moment => {
+  const moments = ends.map(([frame, time], i): AxisMoment => {
     if (i > 0) x += (steps[i - 1] as number) * fill;
     return { frame, time, x: Math.round(x * 10) / 10 };
   });
@@ -126,7 +126,7 @@ export function callRuler({ moments, width }: CallAxis): Ruler {
     return { x, time, written };
   });
   const breaks = moments.slice(1).flatMap((to, i) => {
-    const from = moments[i] as Moment;
+    const from = moments[i] as AxisMoment;
     return to.x - from.x < ((to.time - from.time) / 1_000) * TOGETHER ? [(from.x + to.x) / 2] : [];
   });
   return { marks, breaks };

@@ -5,12 +5,12 @@ import type { AnyFact } from '#node';
 export const TERMINAL: readonly AnyFact['type'][] = ['JobStarted', 'Printed', 'JobWaits', 'JobInput', 'JobEnded', 'EndpointTried'];
 
 /** Behind the flush that they are about: no Ready waits for it. */
-export const WRITTEN_DOWN: readonly (AnyFact['type'] | undefined)[] = ['SnapshotTaken', 'SplitOff'];
+export const SNAPSHOT_FACTS: readonly (AnyFact['type'] | undefined)[] = ['SnapshotTaken', 'SplitOff'];
 
 /** Told while entries are applied. */
 const APPLYING: readonly AnyFact['type'][] = ['Applied', 'RequestRepeated', 'ConfApplied', 'ConfCancelled'];
 /** Not the core's, so they end what the core noticed in one go. */
-export const OUTSIDE: readonly AnyFact['type'][] = [
+export const NON_CORE_FACTS: readonly AnyFact['type'][] = [
   ...APPLYING,
   'FlushStarted',
   'Flushed',
@@ -29,7 +29,7 @@ export const OUTSIDE: readonly AnyFact['type'][] = [
 
 /** From `from` on, what was noticed while the next entry was applied: a change of members moves the core, too. */
 export function appliedFacts(facts: readonly AnyFact[], from: number): readonly AnyFact[] {
-  const at = facts.findIndex(({ type }, i) => i >= from && OUTSIDE.includes(type));
+  const at = facts.findIndex(({ type }, i) => i >= from && NON_CORE_FACTS.includes(type));
   const end = facts[at];
   return end === undefined || !APPLYING.includes(end.type) ? [] : facts.slice(from, at + 1);
 }
@@ -51,5 +51,5 @@ export function isFirstStart(fact: AnyFact): boolean {
 
 /** Whether the core's switch of configuration at `position` comes from an applied entry, and not from a snapshot. */
 export function isPartOfApplying(facts: readonly AnyFact[], position: number): boolean {
-  return facts.find(({ type }, i) => i > position && (type === 'LogRestored' || OUTSIDE.includes(type)))?.type === 'ConfApplied';
+  return facts.find(({ type }, i) => i > position && (type === 'LogRestored' || NON_CORE_FACTS.includes(type)))?.type === 'ConfApplied';
 }

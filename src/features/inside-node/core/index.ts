@@ -1,11 +1,11 @@
-/** What happens inside a machine in one event, in small steps; and the way of a write through all of them. */
+/** What happens inside a machine in one event, in substeps; and the way of a write through all of them. */
 
 export type { CoreInput, PeerMessage, Trace, TracedReady } from '#node';
 export { changesIn } from './changes.ts';
 export { isExitOfRaftexample, isFirstStart, isOwnRemoval } from './facts.ts';
-export { extendInsides, type Insides, machineOf, replacedLog, smallSteps, stepOf, typedAt, writtenBy } from './insides.ts';
+export { extendInsides, type Insides, machineOf, replacedLog, stepOf, substepsIn, typedAt, writtenBy } from './insides.ts';
 export { type Loop, loopDuring, type ReadyProgress, withSilentReadys } from './loop.ts';
 export { LoopLog, type LoopReading } from './loop-log.ts';
 export type { ReplacedLog } from './replaced-log.ts';
-export type { SmallStep } from './step.ts';
-export { type Stop, stopName, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
+export type { Substep } from './step.ts';
+export { stopName, WRITE_STEPS, type WritePath, type WritePathStop, writePathOf } from './write-path.ts';

@@ -1,16 +1,16 @@
-/** What happens inside a machine in one event, in small steps: read off the frames of the run, which stay as they are. */
+/** What happens inside a machine in one event, in substeps: read off the frames of the run, which stay as they are. */
 
 import type { Index, NodeId } from '#raft';
 import { type ClusterSetup, type Frame, type FrameNumber, lastAtMost, stillTrue } from '#sim';
-import { FRESH, type Memory } from './memory.ts';
+import { EMPTY_MEMORY, type ReaderMemory } from './memory.ts';
 import { readEvent } from './read.ts';
 import { type ReplacedLog, replacedAfter } from './replaced-log.ts';
-import type { SmallStep } from './step.ts';
+import type { Substep } from './step.ts';
 
 /** What is remembered of a machine after one of its events. */
 interface Remembered {
   readonly frame: FrameNumber;
-  readonly memory: Memory;
+  readonly memory: ReaderMemory;
   readonly replaced: ReplacedLog | undefined;
 }
 
@@ -47,14 +47,14 @@ export function extendInsides(
 
 function remember(setup: ClusterSetup, previous: Frame, frame: Frame, known: Remembered | undefined): Remembered {
   const machine = machineOf(frame);
-  const before = known?.memory ?? FRESH;
+  const before = known?.memory ?? EMPTY_MEMORY;
   const { memory, steps } = readEvent(setup, previous, frame, machine, before);
   const node = previous.nodes[machine - 1];
   const replaced = node && replacedAfter(known?.replaced, { node, written: before.written }, steps);
   return { frame: frame.number, memory, replaced };
 }
 
-const LOCAL_READ = (['ask', 'read'] as const).map((kind): SmallStep => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
+const LOCAL_READ = (['ask', 'read'] as const).map((kind): Substep => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
 
 /** A GET of raftexample reads the store without the core. */
 function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
@@ -67,15 +67,15 @@ function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
   );
 }
 
-/** The small steps of a frame; none, if nothing happened inside a machine. */
-export function smallSteps(insides: Insides, previous: Frame, frame: Frame): readonly SmallStep[] {
+/** The substeps of a frame; none, if nothing happened inside a machine. */
+export function substepsIn(insides: Insides, previous: Frame, frame: Frame): readonly Substep[] {
   const machine = machineOf(frame);
   if (isLocalRead(insides.setup, frame)) return LOCAL_READ;
   return machine === 0 ? [] : readEvent(insides.setup, previous, frame, machine, memoryOf(insides, machine, previous.number)).steps;
 }
 
 /** Where the step stands that a lesson names by its kind; the first where there is none. */
-export function stepOf(steps: readonly SmallStep[], wanted: { readonly kind: string; readonly place: number }): number {
+export function stepOf(steps: readonly Substep[], wanted: { readonly kind: string; readonly place: number }): number {
   const places = steps.flatMap(({ kind }, at) => (kind === wanted.kind ? [at] : []));
   return places[wanted.place - 1] ?? 0;
 }
@@ -94,8 +94,8 @@ export function typedAt(insides: Insides, machine: NodeId, frame: FrameNumber): 
   return [...memoryOf(insides, machine, frame).typed.values()];
 }
 
-function memoryOf(insides: Insides, machine: NodeId, frame: FrameNumber): Memory {
-  return rememberedAt(insides, machine, frame)?.memory ?? FRESH;
+function memoryOf(insides: Insides, machine: NodeId, frame: FrameNumber): ReaderMemory {
+  return rememberedAt(insides, machine, frame)?.memory ?? EMPTY_MEMORY;
 }
 
 function rememberedAt({ machines }: Insides, machine: NodeId, frame: FrameNumber): Remembered | undefined {

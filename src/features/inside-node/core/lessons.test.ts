@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { COURSE, courseFile, runScenarioFile } from '#scenario';
 import type { Frame } from '#sim';
-import { extendInsides, machineOf, smallSteps, stepOf } from './index.ts';
+import { extendInsides, machineOf, stepOf, substepsIn } from './index.ts';
 
 const LESSONS = COURSE.filter(({ text }) => /^ {2}inside /m.test(text));
 
-test('each scene that leads into a node names a small step of its event, and they stand in their order', () => {
+test('each scene that leads into a node names a substep of its event, and they stand in their order', () => {
   expect(LESSONS.length).toBeGreaterThan(5);
   for (const { id } of LESSONS) {
     const file = courseFile(id) ?? expect.unreachable();
@@ -16,7 +16,7 @@ test('each scene that leads into a node names a small step of its event, and the
     let last = [0, 0];
     for (const { frame, name, inside } of steps) {
       if (inside === undefined) continue;
-      const small = smallSteps(insides, frameAt(frame - 1), frameAt(frame));
+      const small = substepsIn(insides, frameAt(frame - 1), frameAt(frame));
       const at = stepOf(small, inside);
       expect([id, name, small[at]?.kind, machineOf(frameAt(frame))]).toEqual([id, name, inside.kind, inside.node]);
       const [lastFrame = 0, lastAt = 0] = last;

@@ -3,7 +3,7 @@ import type { CoreInput, Trace, TracedReady } from '#node';
 import type { Index } from '#raft';
 import type { Frame } from '#sim';
 import { isOwnRemoval } from './facts.ts';
-import type { SmallStep, StepKind } from './step.ts';
+import type { Substep, SubstepKind } from './step.ts';
 
 export interface ReadyProgress extends TracedReady {
   /** The number of messages that have left, the early ones first. */
@@ -88,7 +88,7 @@ export function loopAfter(before: Loop, frame: Frame, trace: Trace, isAsync: boo
   return snapshot === undefined ? loop : { ...loop, snapshot };
 }
 
-const SOURCES: Partial<Record<StepKind, CoreInput['source']>> = {
+const SOURCES: Partial<Record<SubstepKind, CoreInput['source']>> = {
   propose: 'outside',
   arrive: 'outside',
   report: 'outside',
@@ -98,13 +98,13 @@ const SOURCES: Partial<Record<StepKind, CoreInput['source']>> = {
   start: 'start',
 };
 
-function sourceOf({ kind, facts }: SmallStep): CoreInput['source'] | undefined {
+function sourceOf({ kind, facts }: Substep): CoreInput['source'] | undefined {
   if (facts.some(({ type }) => type === 'ConfApplied')) return 'apply';
   return facts[0]?.type === 'ProposalsReleased' ? 'held' : SOURCES[kind];
 }
 
 /** Returns the state after `steps`, which are the first substeps of the event. */
-export function loopDuring(before: Loop, frame: Frame, trace: Trace, isAsync: boolean, steps: readonly SmallStep[]): Loop {
+export function loopDuring(before: Loop, frame: Frame, trace: Trace, isAsync: boolean, steps: readonly Substep[]): Loop {
   let loop = begun(before, frame);
   let count = 0;
   for (const step of steps) {
@@ -122,7 +122,7 @@ export function loopDuring(before: Loop, frame: Frame, trace: Trace, isAsync: bo
   return loop;
 }
 
-function progressed(current: ReadyProgress, { kind, facts, flights, to }: SmallStep, isAsync: boolean): ReadyProgress {
+function progressed(current: ReadyProgress, { kind, facts, flights, to }: Substep, isAsync: boolean): ReadyProgress {
   // A save without an fsync has no substep. It follows the early messages.
   const saved: ReadyProgress = current.flush === 0 ? { ...current, save: 'written' } : current;
   switch (kind) {
@@ -153,9 +153,9 @@ function isSilent({ ready, early, late, flush }: TracedReady): boolean {
 }
 
 /** Frames do not reveal a Ready that sends, syncs and applies nothing. Adds its substeps. */
-export function withSilentReadys(steps: readonly SmallStep[], { readys }: Trace, isAsync: boolean): readonly SmallStep[] {
+export function withSilentReadys(steps: readonly Substep[], { readys }: Trace, isAsync: boolean): readonly Substep[] {
   if (steps.length === 0 || steps.at(-1)?.kind === 'stop') return steps;
-  const kinds: readonly StepKind[] = isAsync ? ['ready'] : ['ready', 'advance'];
+  const kinds: readonly SubstepKind[] = isAsync ? ['ready'] : ['ready', 'advance'];
   const added = kinds.map((kind) => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
   let all = steps;
   for (const [i, traced] of readys.entries()) {
@@ -170,4 +170,4 @@ export function withSilentReadys(steps: readonly SmallStep[], { readys }: Trace,
   return all;
 }
 
-const SERVER_STEPS: readonly StepKind[] = ['propose', 'call', 'print'];
+const SERVER_STEPS: readonly SubstepKind[] = ['propose', 'call', 'print'];

@@ -2,10 +2,10 @@
 import type { AnyFact } from '#node';
 import type { MessageType } from '#raft';
 import type { CommandWith, FrameEvent, NodeView } from '#sim';
-import type { StepKind } from './step.ts';
+import type { SubstepKind } from './step.ts';
 
 /** The kind of step with which each command for the core begins. A client's request has steps of its own. */
-export const INPUTS: Record<Exclude<CommandWith<{ scope: 'region' }>['type'], 'request'>, StepKind> = {
+export const INPUTS: Record<Exclude<CommandWith<{ scope: 'region' }>['type'], 'request'>, SubstepKind> = {
   'report-snapshot': 'report',
   'report-unreachable': 'report',
   campaign: 'order',
@@ -19,12 +19,12 @@ export const INPUTS: Record<Exclude<CommandWith<{ scope: 'region' }>['type'], 'r
 /** What only leaders say. */
 const LEADERS: readonly MessageType[] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap', 'MsgTimeoutNow', 'MsgReadIndexResp'];
 
-export function isOfLeader(type: MessageType): boolean {
+export function isLeaderMessage(type: MessageType): boolean {
   return LEADERS.includes(type);
 }
 
 /** By that fact. */
-export function madeWith(fact: AnyFact): MessageType | undefined {
+export function messageTypeOfFact(fact: AnyFact): MessageType | undefined {
   switch (fact.type) {
     case 'VoteRequested':
       return fact.voteType;
@@ -47,7 +47,7 @@ const SILENCE: readonly AnyFact['type'][] = [
 ];
 
 /** By the event itself: an answer to a leader, or a request that is passed on to it. `isRead`: a client asks to read. */
-export function madeBy(
+export function messageTypeOfEvent(
   event: FrameEvent,
   facts: readonly AnyFact[],
   was: NodeView,

@@ -28,7 +28,7 @@ const SCENARIOS = PRESETS.filter(({ text }) => !text.includes('algorithm: paper'
   // Groups on the same machine write down one order together.
   .filter(({ cluster }) => cluster.regions.length === 0);
 
-test('every message, write, answer and fact of all presets is in one small step, in the order in which the machines did it', () => {
+test('every message, write, answer and fact of all presets is in one substep, in the order in which the machines did it', () => {
   expect(SCENARIOS.flatMap((scenario) => wrongSteps(scenario.name, () => play(scenario)))).toEqual([]);
 });
 

@@ -2,20 +2,20 @@
 import { LocalHost, type NodeInput, type NodeOutput } from '#node';
 import { type Frame, LocalRun } from '#sim';
 import { WAL } from '#wal';
-import { extendInsides, type Insides, smallSteps } from './insides.ts';
-import type { SmallStep } from './step.ts';
+import { extendInsides, type Insides, substepsIn } from './insides.ts';
+import type { Substep } from './step.ts';
 
 type Lists = Record<'messages' | 'work' | 'answers' | 'facts', unknown[]>;
 
-/** One event, as the small steps tell it and as its machine has written it down itself. */
-export interface Told {
+/** One event, as the substeps tell it and as its machine has written it down itself. */
+export interface RecordedEvent {
   readonly frame: Frame;
-  readonly steps: readonly SmallStep[];
+  readonly steps: readonly Substep[];
   readonly order: readonly unknown[];
 }
 
 /** Plays, and shows every event of every run in between. */
-export function writtenDown(play: () => void, see: (told: Told) => void): void {
+export function writtenDown(play: () => void, see: (event: RecordedEvent) => void): void {
   let order: unknown[] = [];
   const { handle } = LocalHost.prototype;
   const { save } = WAL.prototype;
@@ -51,7 +51,7 @@ export function writtenDown(play: () => void, see: (told: Told) => void): void {
     known.set(run, insides);
     // raftexample has responded at once, so the simulation discards the node's later answer.
     if (run.setup.raftexample) order = order.filter((each) => typeof each !== 'string' || !each.startsWith('answer '));
-    see({ frame, steps: smallSteps(insides, before, frame), order: order.splice(0) });
+    see({ frame, steps: substepsIn(insides, before, frame), order: order.splice(0) });
   };
   LocalRun.prototype.step = function (this: LocalRun) {
     const before = this.head;
@@ -68,7 +68,7 @@ export function writtenDown(play: () => void, see: (told: Told) => void): void {
   }
 }
 
-/** Events in which the small steps tell another order than the machine, or not all of it. */
+/** Events in which the substeps tell another order than the machine, or not all of it. */
 export function wrongSteps(name: string, play: () => void): readonly string[] {
   const wrong: string[] = [];
   writtenDown(play, ({ frame, steps, order }) => {
@@ -79,8 +79,8 @@ export function wrongSteps(name: string, play: () => void): readonly string[] {
 
 export const isSame = (a: readonly unknown[], b: readonly unknown[]) => a.length === b.length && a.every((each, i) => each === b[i]);
 
-/** The same, as the small steps tell it. */
-export function toldBy(steps: readonly SmallStep[]): readonly unknown[] {
+/** The same, as the substeps tell it. */
+export function toldBy(steps: readonly Substep[]): readonly unknown[] {
   return steps.flatMap(({ kind, facts, flights, from, to, call }): readonly unknown[] => {
     switch (kind) {
       case 'call':

@@ -1,26 +1,26 @@
 /**
- * Splits one event of a node into small steps, from two frames and the node's remembered state. Facts and messages are each in order;
+ * Splits one event of a node into substeps, from two frames and the node's remembered state. Facts and messages are each in order;
  * they are interleaved by following the fixed order of a round of the node loop (node/ready).
  */
 import type { AnyFact } from '#node';
 import { brokenRules, type Index, type MessageType } from '#raft';
 import { type ClusterSetup, type Flight, type Frame, hasScope, lastIndexOf, type NodeView, sentBy } from '#sim';
-import { appliedFacts, isExitOfRaftexample, isOwnRemoval, isPartOfApplying, OUTSIDE, WRITTEN_DOWN } from './facts.ts';
+import { appliedFacts, isExitOfRaftexample, isOwnRemoval, isPartOfApplying, NON_CORE_FACTS, SNAPSHOT_FACTS } from './facts.ts';
 import { runsOfType, takeWhile } from './lists.ts';
-import { INPUTS, madeBy, madeWith } from './made.ts';
-import { FRESH, type Held, type Memory } from './memory.ts';
-import { hearReads, type Reads, readAsked } from './reads.ts';
-import { asksTheLeader, isBetweenServers, isOfServer, proposedAbove, tellsWatches, typedAfter } from './server.ts';
-import type { SmallStep, StepKind } from './step.ts';
+import { INPUTS, messageTypeOfEvent, messageTypeOfFact } from './made.ts';
+import { EMPTY_MEMORY, type PendingFlush, type ReaderMemory } from './memory.ts';
+import { type ReadTracking, readAsked, trackReads } from './reads.ts';
+import { asksTheLeader, isBetweenServers, isTerminalFact, notifiesWatches, serverProposalCount, typedAfter } from './server.ts';
+import type { Substep, SubstepKind } from './step.ts';
 import { commitBefore, followsConfChange, heldFlights, lastBefore, leavesEarly } from './waited.ts';
 
 interface Reading {
-  readonly steps: readonly SmallStep[];
-  readonly memory: Memory;
+  readonly steps: readonly Substep[];
+  readonly memory: ReaderMemory;
 }
 
 /** `machine`: the one that the event of `frame` takes place on. */
-export function readEvent(setup: ClusterSetup, before: Frame, frame: Frame, machine: number, memory: Memory): Reading {
+export function readEvent(setup: ClusterSetup, before: Frame, frame: Frame, machine: number, memory: ReaderMemory): Reading {
   const [was, now] = [before.nodes[machine - 1], frame.nodes[machine - 1]];
   if (was === undefined || now === undefined) return { steps: [], memory };
   const reader = new Reader(setup, frame, was, now, memory);
@@ -36,34 +36,34 @@ class Reader {
   private readonly now: NodeView;
   private readonly facts: readonly AnyFact[];
   private readonly flights: readonly Flight[];
-  private readonly steps: SmallStep[] = [];
+  private readonly steps: Substep[] = [];
   private nextFact = 0;
   private nextFlight = 0;
   // What is remembered.
   private made: readonly MessageType[];
-  private flushes: ReadonlyMap<number, Held>;
+  private flushes: ReadonlyMap<number, PendingFlush>;
   private waitsFor: number;
   private written: Index;
   private handed: Index;
   private asked: ReadonlySet<number>;
-  private readonly confirmed: Reads;
+  private readonly readTracking: ReadTracking;
   /** Last entry applied so far. */
   private applied: Index;
-  private toldLog = false;
+  private hasAddedEntries = false;
   /** So far its commit index is told. */
-  private toldCommit: Index;
+  private addedCommit: Index;
   /** Where a change of members lets the leader commit more: what it had committed before that. */
   private readonly commitBefore: Index;
   /** Entries at the end of the log that an etcd server above the core has proposed in this event, and that are not told yet. */
-  private above: number;
+  private serverEntries: number;
   private readonly hasServer: boolean;
-  private readonly typed: Memory['typed'];
+  private readonly typed: ReaderMemory['typed'];
   /** It has asked the core for what is new in this event. */
-  private hasAsked = false;
+  private hasProposed = false;
   /** What has left and not been counted: its own vote is. */
   private lastRequest: MessageType | undefined;
 
-  constructor(setup: ClusterSetup, frame: Frame, was: NodeView, now: NodeView, memory: Memory) {
+  constructor(setup: ClusterSetup, frame: Frame, was: NodeView, now: NodeView, memory: ReaderMemory) {
     this.isAsync = setup.asyncStorageWrites;
     this.waitsForDisk = brokenRules(setup.brokenRules).waitsForDisk;
     this.frame = frame;
@@ -78,18 +78,18 @@ class Reader {
     this.written = memory.written;
     this.handed = memory.handed;
     this.asked = memory.asked;
-    this.confirmed = hearReads(memory.reads, frame.event, readAsked(frame), now, setup.leaseReads);
+    this.readTracking = trackReads(memory.reads, frame.event, readAsked(frame), now, setup.leaseReads);
     this.applied = was.applied;
-    this.toldCommit = was.commit;
+    this.addedCommit = was.commit;
     this.commitBefore = this.isAsync ? now.commit : commitBefore(this.facts, this.flights, now);
     this.hasServer = setup.etcd;
-    this.typed = frame.event.type === 'boot' ? FRESH.typed : memory.typed;
-    this.above = setup.etcd ? proposedAbove(frame, was, now) : 0;
+    this.typed = frame.event.type === 'boot' ? EMPTY_MEMORY.typed : memory.typed;
+    this.serverEntries = setup.etcd ? serverProposalCount(frame, was, now) : 0;
   }
 
   reading(): Reading {
-    const { steps, made, flushes, waitsFor, written, handed, asked, confirmed: reads } = this;
-    if (this.now.health !== 'up') return { steps, memory: FRESH };
+    const { steps, made, flushes, waitsFor, written, handed, asked, readTracking: reads } = this;
+    if (this.now.health !== 'up') return { steps, memory: EMPTY_MEMORY };
     return { steps, memory: { made, flushes, waitsFor, written, handed, asked, reads, typed: typedAfter(this.typed, this.facts) } };
   }
 
@@ -126,7 +126,7 @@ class Reader {
         return this.request(this.frame.calls.at(-1)?.call ?? 0);
       case 'run':
       case 'interrupt':
-        return this.input('ask', { facts: this.take(isOfServer) });
+        return this.input('ask', { facts: this.take(isTerminalFact) });
       case 'crash':
         return this.add('stop', { facts: this.take(() => true) });
       default:
@@ -141,9 +141,9 @@ class Reader {
     const recovered = this.facts[this.nextFact - 1];
     this.add('start', { facts: this.facts.slice(0, this.nextFact) });
     this.made = [];
-    this.flushes = FRESH.flushes;
+    this.flushes = EMPTY_MEMORY.flushes;
     this.waitsFor = 0;
-    this.asked = FRESH.asked;
+    this.asked = EMPTY_MEMORY.asked;
     if (recovered?.type === 'Recovered') {
       // The first entries of an etcd cluster are not on the disk yet.
       this.written = Math.max(this.now.log.snapshot.index, Math.min(recovered.last.index, this.now.durable.last.index));
@@ -153,12 +153,12 @@ class Reader {
     this.rounds();
   }
 
-  private input(kind: StepKind, more: Partial<SmallStep> = {}): void {
+  private input(kind: SubstepKind, more: Partial<Substep> = {}): void {
     this.add(kind, { facts: this.take(({ type }) => type === 'ProposalHeld'), ...more });
     // The terminal of an etcd machine also runs without a process.
-    if (this.hasServer && this.was.health !== 'up') return void this.serverGoesOn();
+    if (this.hasServer && this.was.health !== 'up') return void this.addServerSteps();
     this.core();
-    this.note(madeBy(this.frame.event, this.facts, this.was, this.now, readAsked(this.frame) > 0));
+    this.rememberMessage(messageTypeOfEvent(this.frame.event, this.facts, this.was, this.now, readAsked(this.frame) > 0));
     if (kind === 'order') this.snapshot();
     this.rounds();
   }
@@ -194,14 +194,14 @@ class Reader {
 
   private rounds(): void {
     this.coreRounds();
-    while (this.now.health === 'up' && this.serverGoesOn()) this.coreRounds();
+    while (this.now.health === 'up' && this.addServerSteps()) this.coreRounds();
     if (this.now.health !== 'up') this.add('stop', { facts: this.take(() => true) });
   }
 
   private coreRounds(): void {
     while (true) {
       this.proposalOutcomes();
-      this.tellLog();
+      this.addLogSteps();
       if (this.waitsFor !== 0 || this.isDone() || this.facts[this.nextFact]?.type === 'Stopped') break;
       const { nextFact: fact, nextFlight, applied, handed } = this;
       this.round();
@@ -214,13 +214,13 @@ class Reader {
   }
 
   /** An etcd server above the core answers others, prints, and asks the core for something. False: it does nothing more in this event. */
-  private serverGoesOn(): boolean {
+  private addServerSteps(): boolean {
     const before = this.steps.length;
     const tried = this.take(({ type }) => type === 'EndpointTried');
     const calls = takeWhile(this.flights, this.nextFlight, isBetweenServers);
     this.nextFlight += calls.length;
     if (calls.length + tried.length > 0) this.add('call', { facts: tried, flights: calls });
-    const printed = this.take(isOfServer);
+    const printed = this.take(isTerminalFact);
     if (printed.length > 0) this.add('print', { facts: printed });
     // Nobody leads: the core says so at once, also while the disk is busy.
     const dropped = this.take(({ type }) => type === 'ReadDroppedNoLeader' || type === 'ProposalDroppedNoLeader');
@@ -229,15 +229,15 @@ class Reader {
       this.add('core', { facts: dropped });
     }
     const next = this.flights[this.nextFlight];
-    if (!this.hasAsked && next !== undefined && asksTheLeader(next.message, this.frame, this.flights)) {
-      this.hasAsked = true;
+    if (!this.hasProposed && next !== undefined && asksTheLeader(next.message, this.frame, this.flights)) {
+      this.hasProposed = true;
       this.add('propose');
-    } else if (this.above > 0) {
+    } else if (this.serverEntries > 0) {
       const to = lastIndexOf(this.now.log);
-      const from = to - this.above + 1;
-      this.above = 0;
+      const from = to - this.serverEntries + 1;
+      this.serverEntries = 0;
       // What it reads beside them leaves with them.
-      this.hasAsked = true;
+      this.hasProposed = true;
       this.add('propose', { from, to });
       this.add('append', { from, to });
     }
@@ -246,13 +246,13 @@ class Reader {
 
   /** The end of the log as far as it is told. */
   private get end(): Index {
-    return lastIndexOf(this.now.log) - this.above;
+    return lastIndexOf(this.now.log) - this.serverEntries;
   }
 
   private isDone(): boolean {
     const [fact, flight] = [this.facts[this.nextFact], this.flights[this.nextFlight]];
-    const hasFact = fact !== undefined && !isOfServer(fact) && (fact.type !== 'FlushStarted' || this.hasToSave());
-    const hasFlight = flight !== undefined && !isBetweenServers(flight) && !this.isForLater(flight);
+    const hasFact = fact !== undefined && !isTerminalFact(fact) && (fact.type !== 'FlushStarted' || this.hasToSave());
+    const hasFlight = flight !== undefined && !isBetweenServers(flight) && !this.isForLaterProposal(flight);
     if (hasFact || hasFlight) return false;
     if (this.now.health !== 'up') return true;
     return this.isAsync ? this.handed >= this.appliable() : this.applied >= this.now.applied;
@@ -264,7 +264,7 @@ class Reader {
   }
 
   private round(): void {
-    const leaving = takeWhile(this.flights, this.nextFlight, (flight) => !this.isLater(flight));
+    const leaving = takeWhile(this.flights, this.nextFlight, (flight) => !this.leavesLater(flight));
     this.add('ready');
     if (this.isAsync) {
       this.send(leaving);
@@ -282,7 +282,7 @@ class Reader {
   }
 
   /** All that follows when a Ready is durable. */
-  private finish(commit: Index, leaving: readonly Flight[], held?: Held): void {
+  private finish(commit: Index, leaving: readonly Flight[], held?: PendingFlush): void {
     this.send(leaving);
     const installed = this.take(({ type }) => type === 'SnapshotInstalled');
     if (installed[0]?.type === 'SnapshotInstalled') {
@@ -302,23 +302,23 @@ class Reader {
   }
 
   /** What only an entry that is applied later in this event lets the core say: to a new member, or that a joint configuration is left. */
-  private isLater(flight: Flight): boolean {
-    if (isBetweenServers(flight) || this.isForLater(flight)) return true;
+  private leavesLater(flight: Flight): boolean {
+    if (isBetweenServers(flight) || this.isForLaterProposal(flight)) return true;
     const { message } = flight;
     if (message.type === 'MsgApp' && this.commitNow() < this.now.commit && message.commit > this.commitNow()) return true;
     return followsConfChange(message, this.facts.slice(this.nextFact), this.was);
   }
 
   /** It carries what the server above the core asks for later in this event. */
-  private isForLater({ message }: Flight): boolean {
-    if (this.above > 0 && (message.entries.at(-1)?.index ?? 0) > this.end) return true;
-    return this.hasServer && !this.hasAsked && asksTheLeader(message, this.frame, this.flights);
+  private isForLaterProposal({ message }: Flight): boolean {
+    if (this.serverEntries > 0 && (message.entries.at(-1)?.index ?? 0) > this.end) return true;
+    return this.hasServer && !this.hasProposed && asksTheLeader(message, this.frame, this.flights);
   }
 
   /** False: the next flush is for what the server above the core proposes later in this event. */
   private hasToSave(): boolean {
     const { was, now } = this;
-    return this.above === 0 || this.end > this.written || was.term !== now.term || was.vote !== now.vote;
+    return this.serverEntries === 0 || this.end > this.written || was.term !== now.term || was.vote !== now.vote;
   }
 
   private send(flights: readonly Flight[]): void {
@@ -332,7 +332,7 @@ class Reader {
 
   /** Of a Ready, not of a snapshot that was taken. */
   private isFlush(at = this.nextFact): boolean {
-    return this.facts[at]?.type === 'FlushStarted' && !WRITTEN_DOWN.includes(this.facts[at + 1]?.type) && this.hasToSave();
+    return this.facts[at]?.type === 'FlushStarted' && !SNAPSHOT_FACTS.includes(this.facts[at + 1]?.type) && this.hasToSave();
   }
 
   private save(): void {
@@ -349,7 +349,7 @@ class Reader {
       state,
       term,
       commit,
-      reads: this.confirmed.confirmed,
+      reads: this.readTracking.confirmed,
     });
     this.made = [];
     if (!this.isAsync) this.waitsFor = fact.id;
@@ -368,7 +368,7 @@ class Reader {
   private apply(upTo: Index): void {
     const before = this.applied;
     for (let facts = appliedFacts(this.facts, this.nextFact); ; facts = appliedFacts(this.facts, this.nextFact)) {
-      if (this.border(upTo)) continue;
+      if (this.applySplit(upTo)) continue;
       const fact = facts.at(-1);
       if (fact === undefined || !('index' in fact) || fact.index > upTo) break;
       if (fact.index > this.applied + 1) this.add('apply', { from: this.applied + 1, to: fact.index - 1 });
@@ -382,11 +382,11 @@ class Reader {
       this.add('apply', { from: this.applied + 1, to: last });
       this.applied = last;
     }
-    if (this.applied > before && last === this.now.applied && tellsWatches(this.was, this.now)) this.add('watch');
+    if (this.applied > before && last === this.now.applied && notifiesWatches(this.was, this.now)) this.add('watch');
   }
 
   /** A region is split by an entry: what both sides hold is written down at once. */
-  private border(upTo: Index): boolean {
+  private applySplit(upTo: Index): boolean {
     if (this.facts[this.nextFact + 1]?.type !== 'SplitOff' || this.applied >= upTo) return false;
     this.applied += 1;
     this.add('apply', { from: this.applied, to: this.applied });
@@ -404,7 +404,7 @@ class Reader {
     }
   }
 
-  private answer(call: number, kind: StepKind = 'answer', facts: readonly AnyFact[] = []): void {
+  private answer(call: number, kind: SubstepKind = 'answer', facts: readonly AnyFact[] = []): void {
     this.asked = new Set([...this.asked].filter((each) => each !== call));
     // Who stops says nothing more.
     if (this.now.health === 'up') this.add(kind, { call, facts });
@@ -434,10 +434,10 @@ class Reader {
 
   // The core.
 
-  private core(kind: StepKind = 'core'): void {
-    const facts = this.take((fact) => this.isCores(fact));
+  private core(kind: SubstepKind = 'core'): void {
+    const facts = this.take((fact) => this.isCoreFact(fact));
     for (const fact of facts) {
-      this.note(madeWith(fact));
+      this.rememberMessage(messageTypeOfFact(fact));
       if (fact.type === 'ConflictFound' || fact.type === 'UnstableReplaced' || fact.type === 'UnstableTruncated') {
         this.written = Math.min(this.written, fact.index - 1);
       } else if (fact.type === 'LogRestored') {
@@ -449,7 +449,7 @@ class Reader {
   }
 
   /** Its own vote counts when its requests have left; and a change of members belongs to the entry that is applied. */
-  private isCores(fact: AnyFact): boolean {
+  private isCoreFact(fact: AnyFact): boolean {
     if (fact.type === 'VoteReceived' && fact.from === this.now.id) {
       const request = fact.voteType === 'MsgVoteResp' ? 'MsgVote' : 'MsgPreVote';
       const hasAsked = this.lastRequest === request;
@@ -459,22 +459,22 @@ class Reader {
     if (fact.type === 'AutoLeaveProposed' && this.applied < this.now.applied) {
       // Proposed when all is applied: what leaves before that has nothing of it.
       const next = this.flights[this.nextFlight];
-      return next === undefined || this.isLater(next);
+      return next === undefined || this.leavesLater(next);
     }
-    return fact.type === 'SwitchedConfig' ? !isPartOfApplying(this.facts, this.nextFact) : !OUTSIDE.includes(fact.type);
+    return fact.type === 'SwitchedConfig' ? !isPartOfApplying(this.facts, this.nextFact) : !NON_CORE_FACTS.includes(fact.type);
   }
 
-  private note(type: MessageType | undefined): void {
+  private rememberMessage(type: MessageType | undefined): void {
     if (type !== undefined) this.made = [...this.made, type];
   }
 
   /** What is new in the log, and how far it is committed now. */
-  private tellLog(): void {
+  private addLogSteps(): void {
     if (this.now.health !== 'up') return;
-    if (!this.toldLog) this.tellEntries();
+    if (!this.hasAddedEntries) this.addAppendStep();
     const commit = this.commitNow();
-    if (commit > this.toldCommit) this.add('commit', { from: this.toldCommit + 1, to: commit });
-    this.toldCommit = commit;
+    if (commit > this.addedCommit) this.add('commit', { from: this.addedCommit + 1, to: commit });
+    this.addedCommit = commit;
   }
 
   private commitNow(): Index {
@@ -482,8 +482,8 @@ class Reader {
     return isAhead ? this.commitBefore : this.now.commit;
   }
 
-  private tellEntries(): void {
-    this.toldLog = true;
+  private addAppendStep(): void {
+    this.hasAddedEntries = true;
     const last = lastBefore(this.frame, this.was, this.now);
     if (this.end > last) this.add('append', { from: last + 1, to: this.end });
   }
@@ -497,7 +497,7 @@ class Reader {
     return this.facts.slice(from, this.nextFact);
   }
 
-  private add(kind: StepKind, more: Partial<SmallStep> = {}): void {
+  private add(kind: SubstepKind, more: Partial<Substep> = {}): void {
     this.steps.push({ kind, facts: [], flights: [], from: 0, to: 0, call: 0, ...more });
   }
 }

@@ -5,7 +5,7 @@
 import type { Message, NodeId, Term } from '#raft';
 import { entryAt, type Frame, type FrameEvent, hasMajority, type NodeView } from '#sim';
 
-export interface Reads {
+export interface ReadTracking {
   readonly term: Term;
   /** The reads that this leader has numbered in its term: calls asked here, 0 for those of others. */
   readonly asked: readonly number[];
@@ -19,10 +19,10 @@ export interface Reads {
   readonly confirmed: ReadonlySet<number>;
 }
 
-export const NO_READS: Reads = { term: 0, asked: [], parked: [], count: 0, echoes: new Map(), confirmed: new Set() };
+export const NO_READS: ReadTracking = { term: 0, asked: [], parked: [], count: 0, echoes: new Map(), confirmed: new Set() };
 
 /** After an event; the same object if it is about no read. `call`: what a client has asked in it. */
-export function hearReads(known: Reads, event: FrameEvent, call: number, now: NodeView, byLease: boolean): Reads {
+export function trackReads(known: ReadTracking, event: FrameEvent, call: number, now: NodeView, byLease: boolean): ReadTracking {
   const { id, conf, state, term } = now;
   const message = event.type === 'deliver' ? event.flight.message : undefined;
   if (message?.type === 'MsgReadIndexResp') return { ...known, confirmed: new Set(known.confirmed).add(callOf(message)) };
@@ -45,7 +45,7 @@ export function hearReads(known: Reads, event: FrameEvent, call: number, now: No
   return { ...reads, echoes, count, confirmed: new Set([...reads.confirmed, ...reads.asked.slice(reads.count, count)]) };
 }
 
-function numbered(reads: Reads, isParked: boolean): Reads {
+function numbered(reads: ReadTracking, isParked: boolean): ReadTracking {
   return isParked || reads.parked.length === 0 ? reads : { ...reads, asked: [...reads.asked, ...reads.parked], parked: [] };
 }
 

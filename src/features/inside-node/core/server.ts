@@ -4,7 +4,7 @@ import type { Message } from '#raft';
 import { type Flight, type Frame, lastIndexOf, type NodeView } from '#sim';
 import { TERMINAL } from './facts.ts';
 
-export function isOfServer({ type }: AnyFact): boolean {
+export function isTerminalFact({ type }: AnyFact): boolean {
   return TERMINAL.includes(type);
 }
 
@@ -14,7 +14,7 @@ export function isBetweenServers({ message }: Flight): boolean {
 }
 
 /** How many of a leader's new entries its own server has proposed; the others came with the event itself, before them. */
-export function proposedAbove({ event, facts }: Frame, was: NodeView, now: NodeView): number {
+export function serverProposalCount({ event, facts }: Frame, was: NodeView, now: NodeView): number {
   if (now.state !== 'StateLeader') return 0;
   const fresh = lastIndexOf(now.log) - lastIndexOf(was.log);
   const made = facts.filter(({ type }) => type === 'BecameLeader' || type === 'AutoLeaveProposed').length;
@@ -50,7 +50,7 @@ export function asksTheLeader(message: Message, { event, facts }: Frame, flights
 }
 
 /** A watch has heard of a revision that it had not heard of before. */
-export function tellsWatches(was: NodeView, now: NodeView): boolean {
+export function notifiesWatches(was: NodeView, now: NodeView): boolean {
   const before = new Map(was.server?.watches.map((watch) => [watch.key + watch.rangeEnd, watch.next]));
   return now.server?.watches.some(({ key, rangeEnd, next }) => next > (before.get(key + rangeEnd) ?? next)) ?? false;
 }

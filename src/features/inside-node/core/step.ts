@@ -1,9 +1,9 @@
-/** One small step inside a machine: something goes from one of its parts to another. */
+/** One substep inside a machine: something goes from one of its parts to another. */
 import type { AnyFact } from '#node';
 import type { Index } from '#raft';
 import type { Flight } from '#sim';
 
-export const STEP_KINDS = [
+export const SUBSTEP_KINDS = [
   /** A client asks. */
   'ask',
   /** What it asked goes on to the core. */
@@ -59,10 +59,10 @@ export const STEP_KINDS = [
   'disk',
 ] as const;
 
-export type StepKind = (typeof STEP_KINDS)[number];
+export type SubstepKind = (typeof SUBSTEP_KINDS)[number];
 
-export interface SmallStep {
-  readonly kind: StepKind;
+export interface Substep {
+  readonly kind: SubstepKind;
   readonly facts: readonly AnyFact[];
   /** Messages that leave, or the one that arrives. */
   readonly flights: readonly Flight[];

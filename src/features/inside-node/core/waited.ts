@@ -2,18 +2,18 @@
 import type { AnyFact } from '#node';
 import { type Index, type Message, type MessageType, membersOf, type RaftState } from '#raft';
 import { type Flight, type Frame, lastIndexOf, type NodeView } from '#sim';
-import { isOfLeader } from './made.ts';
-import type { Held } from './memory.ts';
+import { isLeaderMessage } from './made.ts';
+import type { PendingFlush } from './memory.ts';
 
 /** The messages that had waited: they leave first. */
-export function heldFlights(held: Held, flights: readonly Flight[]): readonly Flight[] {
+export function heldFlights(held: PendingFlush, flights: readonly Flight[]): readonly Flight[] {
   if (held.count !== undefined) return flights.slice(0, held.count);
   const waiting = [...held.messages];
   const found: Flight[] = [];
   for (const flight of flights) {
     const { type, term } = flight.message;
     const at = waiting.indexOf(type);
-    const wasLeaders = held.state !== 'StateLeader' && isOfLeader(type) && (term < held.term || held.state === 'StateFollower');
+    const wasLeaders = held.state !== 'StateLeader' && isLeaderMessage(type) && (term < held.term || held.state === 'StateFollower');
     if (at >= 0) waiting.splice(at, 1);
     else if (!wasLeaders) break;
     found.push(flight);

@@ -40,7 +40,7 @@ export function CoreBox({ scene, contents }: { readonly scene: InsideScene; read
         </text>
       ))}
       <text transform={line(3)} dy="0.35em" className={scene.isStateNew ? parts.changed : undefined}>
-        {clipped(words.ready.hardState(scene.inner), width + 2 * margin, fontSize)}
+        {clipped(words.ready.hardState(scene.internals), width + 2 * margin, fontSize)}
       </text>
       {contents.counters.map(({ name, ticks, limit }, i) => (
         <g

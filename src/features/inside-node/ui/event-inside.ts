@@ -8,11 +8,11 @@ import {
   machineOf,
   type ReplacedLog,
   replacedLog,
-  smallSteps,
+  substepsIn,
   withSilentReadys,
   writtenBy,
 } from '../core/index.ts';
-import type { Substep } from '../view/index.ts';
+import type { SubstepPosition } from '../view/index.ts';
 import { type LoopHistory, loopHistory } from './loop-history.ts';
 
 const known = new WeakMap<Session, Insides>();
@@ -24,7 +24,7 @@ export function insidesOf(session: Session, setup: ClusterSetup): Insides {
   return insides;
 }
 
-export interface EventInside extends Omit<Substep, 'at'> {
+export interface EventInside extends Omit<SubstepPosition, 'at'> {
   /** The last entry that had been written before the first substep. */
   readonly written: Index;
   readonly replaced?: ReplacedLog | undefined;
@@ -37,7 +37,7 @@ export function eventInside(session: Session, frame: Frame, node: NodeId): Event
   const history = histories.get(session) ?? loopHistory(session.replay());
   histories.set(session, history);
   const reading = history(frame.number, node, session.store.getState().region);
-  const derived = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
+  const derived = machineOf(frame) === node && frame.number > 0 ? substepsIn(insides, previous, frame) : [];
   const steps = reading?.trace === undefined ? derived : withSilentReadys(derived, reading.trace, setup.asyncStorageWrites);
   const { number } = steps.length > 0 ? previous : frame;
   return { frame, previous, node, steps, reading, written: writtenBy(insides, node, number), replaced: replacedLog(insides, node, number) };

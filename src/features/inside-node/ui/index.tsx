@@ -3,7 +3,7 @@ import type { FrameNumber } from '#sim';
 import { EtcdOnly } from '#ui/controls/etcd-only.tsx';
 import { Inside } from './inside.tsx';
 import { SourcePanel } from './source-panel.tsx';
-import { Told as InsideInWords } from './told.tsx';
+import { SubstepList } from './substep-list.tsx';
 
 export function View() {
   return (
@@ -21,10 +21,10 @@ export function Panel() {
   );
 }
 
-export function Told({ number }: { readonly number: FrameNumber }) {
+export function InsideSummary({ number }: { readonly number: FrameNumber }) {
   return (
     <EtcdOnly>
-      <InsideInWords number={number} />
+      <SubstepList number={number} />
     </EtcdOnly>
   );
 }

@@ -1,4 +1,4 @@
-/** One node as large as the stage: its parts, its three logs, and what moves between them in the small step shown. */
+/** One node as large as the stage: its parts, its three logs, and what moves between them in the substep shown. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { isEmbedded } from '#page/address.ts';
@@ -15,14 +15,14 @@ import { type Role, roleOf, shownRole } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type Contents, contentsOf, describeInside, type InsideScene, insideScene, labelWidth, minHeight } from '../view/index.ts';
+import { Arrows } from './arrows.tsx';
 import styles from './inside.module.css';
 import { Logs } from './logs.tsx';
 import { Peers } from './peers.tsx';
-import { usePlay, useShown, useTypedAt, useWalk, useWay } from './place.ts';
+import { usePlay, useShown, useTypedAt, useWalk, useWritePath } from './place.ts';
 import { Stations } from './stations.tsx';
 import { Substeps } from './substeps.tsx';
 import { TallyBadge } from './tally-badge.tsx';
-import { Ways } from './ways.tsx';
 
 /** Pixels of the wheel that lead out. */
 const OUT = 100;
@@ -48,8 +48,8 @@ export function Inside() {
   const [box, { width, height }] = useBox();
   const size = { width: Math.max(MIN_WIDTH, width), height: Math.max(minHeight(width), height) };
   const shown = useShown(node);
-  const way = useWay(shown);
-  const walk = useWalk(shown, way);
+  const position = useWritePath(shown);
+  const walk = useWalk(shown, position);
   const isShort = usePlay(shown);
   const { frame, steps } = shown;
   const at = isShort ? Math.max(0, steps.length - 1) : shown.at;
@@ -100,7 +100,7 @@ export function Inside() {
           </div>
         )}
       </div>
-      {isLed || isWatched ? name : <Substeps shown={{ ...shown, at }} way={way} walk={walk} heading={name} />}
+      {isLed || isWatched ? name : <Substeps shown={{ ...shown, at }} position={position} walk={walk} heading={name} />}
     </section>
   );
 }
@@ -175,19 +175,19 @@ interface PictureProps {
 }
 
 /** Returns the node's role at the substep, and the text of its tab. */
-function useTab({ inner, isUp }: InsideScene, node: number): { readonly role: Role; readonly title: string } {
+function useTab({ internals, isUp }: InsideScene, node: number): { readonly role: Role; readonly title: string } {
   const session = useSession();
   const role = useSessionState((state) => {
     const view = nodeOf(session.frame(state.cursor).nodes, node);
     if (view === undefined) return 'off';
-    return isUp ? roleOf({ ...view, health: 'up', state: inner.state }) : shownRole(view, undefined);
+    return isUp ? roleOf({ ...view, health: 'up', state: internals.state }) : shownRole(view, undefined);
   });
   const { inside: words, screen } = useWords(INSIDE_WORDS);
-  return { role, title: words.tab(node, screen.role[role], inner.term) };
+  return { role, title: words.tab(node, screen.role[role], internals.term) };
 }
 
 function Picture({ scene, contents, turn, node }: PictureProps) {
-  const { places, inner, isUp } = scene;
+  const { places, internals, isUp } = scene;
   const { x, y, width, height } = places.frame;
   const { role, title } = useTab(scene, node);
   const wide = 28 + labelWidth(title, places.fontSize);
@@ -195,7 +195,7 @@ function Picture({ scene, contents, turn, node }: PictureProps) {
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.
     <svg
       className={styles.picture}
-      style={termStyle(inner.term)}
+      style={termStyle(internals.term)}
       width="100%"
       height="100%"
       role="group"
@@ -232,7 +232,7 @@ function Picture({ scene, contents, turn, node }: PictureProps) {
       {isUp && <TallyBadge scene={scene} node={node} x={x + wide + 22} />}
       <Stations scene={scene} contents={contents} />
       <Logs scene={scene} />
-      <Ways scene={scene} contents={contents} />
+      <Arrows scene={scene} contents={contents} />
       <Peers scene={scene} turn={turn} />
     </svg>
   );

@@ -7,9 +7,9 @@ import { useSession } from '#ui/session-context.tsx';
 import { messageKind, messageShape, shownRole } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { connectionLine, type InsideScene, labelWidth, type Travelling } from '../view/index.ts';
+import { Loads } from './arrows.tsx';
 import styles from './inside.module.css';
 import parts from './parts.module.css';
-import { Loads } from './ways.tsx';
 
 /** A candidate's corners reach beyond its radius, so it is drawn smaller. */
 const DIAMOND = 0.87;

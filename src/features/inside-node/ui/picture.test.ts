@@ -106,10 +106,10 @@ test.each([
 test('in the etcd server, a put is proposed from the API and does not pass the store', async () => {
   const { substepsAt } = await openInside(presetScenario('etcd-put', undefined, WITH_PROGRAMS), 186);
   const { scene, contents } = substepsAt(186).find((substep) => substep.contents.channels.includes('Propose'));
-  const { places, ways } = scene();
+  const { places, arrows } = scene();
   const { from } = channelArrows(places, contents.program, contents.channels).find(({ name }) => name === 'Propose');
   expect(from.x).toBeLessThanOrEqual(places.stations.api.x + places.stations.api.width);
-  expect(ways).toEqual([]);
+  expect(arrows).toEqual([]);
 });
 
 test.each([
@@ -118,7 +118,7 @@ test.each([
 ])('only a restart reads the WAL: step %i', async (step, what, arrows) => {
   const { substepsAt } = await openInside(presetScenario('inside-start', undefined, WITH_PROGRAMS), step);
   const [{ sentence, scene }] = substepsAt(step);
-  expect([sentence().what, scene().ways.length]).toEqual([what, arrows]);
+  expect([sentence().what, scene().arrows.length]).toEqual([what, arrows]);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** Where somebody is among the small steps of the event shown: all steps, the one shown, and how to go on. */
+/** Where somebody is among the substeps of the event shown: all steps, the one shown, and how to go on. */
 
 import { useEffect, useMemo, useReducer, useRef } from 'react';
 import type { NodeId } from '#raft';
@@ -9,7 +9,7 @@ import { lookInside, useIsWatched, useLed, walkWith } from '#ui/kit/ring.ts';
 import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { sessionState } from '#ui/state/run-state.ts';
-import { type SmallStep, type Stop, stepOf, typedAt, type WriteWay, wayOfWrite } from '../core/index.ts';
+import { type Substep, stepOf, typedAt, type WritePath, type WritePathStop, writePathOf } from '../core/index.ts';
 import { type EventInside, eventInside, insidesOf } from './event-inside.ts';
 
 /** While `follows` is set, the next step of a write may be in another node. */
@@ -26,17 +26,17 @@ export function useEventInside(frame: Frame, node: NodeId): EventInside {
   return event;
 }
 
-export interface Shown extends EventInside {
+export interface ShownSubstep extends EventInside {
   readonly at: number;
-  /** A scene opens at this small step. */
+  /** A scene opens at this substep. */
   readonly isScene: boolean;
 }
 
 /** Steps that end an event without changing what a scene is about, unless the node counts its own vote in them. */
-const FOLLOW_UPS: readonly SmallStep['kind'][] = ['ready', 'advance', 'flush'];
+const FOLLOW_UPS: readonly Substep['kind'][] = ['ready', 'advance', 'flush'];
 
 /** The event shown as this node sees it: without steps, if it is another's. */
-export function useShown(node: NodeId): Shown {
+export function useShown(node: NodeId): ShownSubstep {
   const event = useEventInside(useFrame(), node);
   const { frame, steps } = event;
   const place = useSessionState(({ substep }) => substep);
@@ -73,8 +73,8 @@ export function useTypedAt(node: NodeId, isDuringEvent: boolean): string | undef
 }
 
 /** The write that the step shown belongs to, and which of its stops that is. */
-export interface OnWay {
-  readonly way: WriteWay;
+export interface WritePathPosition {
+  readonly path: WritePath;
   readonly at: number;
 }
 
@@ -82,31 +82,31 @@ export interface OnWay {
 const NEWEST = 4;
 
 /** Undefined: the step belongs to no write, or time flows. */
-export function useWay({ frame, steps, at }: Shown): OnWay | undefined {
+export function useWritePath({ frame, steps, at }: ShownSubstep): WritePathPosition | undefined {
   const session = useSession();
   const setup = useSetup();
   const head = useSessionState((state) => state.head);
   const isPlaying = useSessionState(isMoving);
   const isEmpty = steps.length === 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: more frames make a way longer.
-  const ways = useMemo(
-    () => (isPlaying || isEmpty ? [] : waysAt(session, setup, frame)),
+  const paths = useMemo(
+    () => (isPlaying || isEmpty ? [] : recentWritePaths(session, setup, frame)),
     [session, setup, frame, head, isPlaying, isEmpty],
   );
-  for (const way of ways) {
-    const stop = way.stops.findIndex((each) => each.frame === frame.number && each.at === at);
-    if (stop >= 0) return { way, at: stop };
+  for (const path of paths) {
+    const stop = path.stops.findIndex((each) => each.frame === frame.number && each.at === at);
+    if (stop >= 0) return { path, at: stop };
   }
   return undefined;
 }
 
-function waysAt(session: Session, setup: ClusterSetup, frame: Frame): readonly WriteWay[] {
+function recentWritePaths(session: Session, setup: ClusterSetup, frame: Frame): readonly WritePath[] {
   const writes = frame.calls.filter(({ op }) => op.type !== 'get').slice(-NEWEST);
-  return writes.flatMap(({ call, askedIn }) => wayOf(session, setup, call, askedIn) ?? []);
+  return writes.flatMap(({ call, askedIn }) => pathOfCall(session, setup, call, askedIn) ?? []);
 }
 
-function wayOf(session: Session, setup: ClusterSetup, call: number, askedIn: FrameNumber): WriteWay | undefined {
-  return wayOfWrite(insidesOf(session, setup), (number) => session.frame(number), askedIn, call);
+function pathOfCall(session: Session, setup: ClusterSetup, call: number, askedIn: FrameNumber): WritePath | undefined {
+  return writePathOf(insidesOf(session, setup), (number) => session.frame(number), askedIn, call);
 }
 
 export function useFollows(): boolean {
@@ -117,43 +117,43 @@ export function follow(session: Session, follows: boolean): void {
   store.set(session, { follows });
 }
 
-export function goToStop(session: Session, { frame, node, at }: Stop): void {
+export function goToStop(session: Session, { frame, node, at }: WritePathStop): void {
   session.chooseSubstep(frame, at);
   lookInside(session, node);
   session.seek(frame);
 }
 
 /** Plays on until the write gets further, and goes there. Where it does not, a notice says that nothing was committed. */
-async function runOn(session: Session, setup: ClusterSetup, { call, entry, follower, stops }: WriteWay): Promise<void> {
+async function runOn(session: Session, setup: ClusterSetup, { call, entry, follower, stops }: WritePath): Promise<void> {
   const isPending = ({ calls }: Frame) => calls.some((each) => each.call === call && each.status === 'pending');
   const waits = isPending(session.frame(session.store.getState().cursor));
   const happens = (_previous: Frame, frame: Frame) => (waits ? !isPending(frame) : (frame.nodes[follower - 1]?.applied ?? entry) >= entry);
   await session.runUntil({ name: 'commit', happens });
-  const next = wayOf(session, setup, call, stops[0]?.frame ?? 0)?.stops[stops.length];
+  const next = pathOfCall(session, setup, call, stops[0]?.frame ?? 0)?.stops[stops.length];
   if (next !== undefined) goToStop(session, next);
 }
 
-/** Arrow keys and buttons: to the next small step, and from the last to the next event; or along the way of a write. */
-export function useWalk({ frame, steps, at }: Shown, onWay: OnWay | undefined): (by: 1 | -1) => boolean {
+/** Arrow keys and buttons: to the next substep, and from the last to the next event; or along the way of a write. */
+export function useWalk({ frame, steps, at }: ShownSubstep, position: WritePathPosition | undefined): (by: 1 | -1) => boolean {
   const session = useSession();
   const setup = useSetup();
-  const isOnItsWay = useRef(false);
+  const isRunningAhead = useRef(false);
   const along = (by: 1 | -1): boolean => {
-    if (onWay === undefined || !store.get(session).follows) return false;
-    const { way, at } = onWay;
-    const stop = way.stops[at + by];
+    if (position === undefined || !store.get(session).follows) return false;
+    const { path, at } = position;
+    const stop = path.stops[at + by];
     if (stop !== undefined) goToStop(session, stop);
-    else if (by < 0 || way.isComplete) return false;
+    else if (by < 0 || path.isComplete) return false;
     else {
-      isOnItsWay.current = true;
-      void runOn(session, setup, way).finally(() => {
-        isOnItsWay.current = false;
+      isRunningAhead.current = true;
+      void runOn(session, setup, path).finally(() => {
+        isRunningAhead.current = false;
       });
     }
     return true;
   };
   const walk = (by: 1 | -1) => {
-    if (isOnItsWay.current) return true;
+    if (isRunningAhead.current) return true;
     session.freeze();
     const next = at + by;
     if (along(by)) return true;
@@ -171,11 +171,11 @@ export function useWalk({ frame, steps, at }: Shown, onWay: OnWay | undefined): 
   return walk;
 }
 
-/** Milliseconds that a small step is shown while time flows. */
+/** Milliseconds that a substep is shown while time flows. */
 const PACE = { least: 120, most: 700 } as const;
 
 /** While time flows the steps of an event share the time until the next one. True: there is too little, and its way is shown as a whole. */
-export function usePlay({ frame, steps, at }: Shown): boolean {
+export function usePlay({ frame, steps, at }: ShownSubstep): boolean {
   const session = useSession();
   const playing = useSessionState(isMoving);
   const last = useRef({ number: -1, time: 0, gap: 0 });

@@ -22,21 +22,21 @@ import { ReadyList } from './ready-list.tsx';
 
 export function Stations({ scene, contents }: { readonly scene: InsideScene; readonly contents: Contents }): ReactNode {
   const { inside: words, marks } = useWords(INSIDE_WORDS);
-  const { places, inner, isUp } = scene;
-  const { server } = inner;
+  const { places, internals, isUp } = scene;
+  const { server } = internals;
   const { etcd, stations } = words;
   const stored = (room: number) => {
-    if (inner.loaded !== undefined) return words.compacted(inner.loaded);
+    if (internals.loaded !== undefined) return words.compacted(internals.loaded);
     if (server === undefined)
-      return inner.pairs.size === 0
+      return internals.pairs.size === 0
         ? words.holds.pairs([])
-        : pairsLabel(inner.pairs, Math.floor(room / letterWidth('code', places.fontSize)));
+        : pairsLabel(internals.pairs, Math.floor(room / letterWidth('code', places.fontSize)));
     const all = [etcd.revision(server.revision), etcd.watches(server.watches.length), etcd.leases(server.leases.length)].join(', ');
     return labelWidth(all, places.fontSize) <= room ? all : etcd.revision(server.revision);
   };
   const request = (room: number) => {
-    const waiting = `${contents.request}, ${marks.readIndex(inner.readIndex)}`;
-    return inner.readIndex > 0 && contents.request !== '' && labelWidth(waiting, places.fontSize) <= room ? waiting : contents.request;
+    const waiting = `${contents.request}, ${marks.readIndex(internals.readIndex)}`;
+    return internals.readIndex > 0 && contents.request !== '' && labelWidth(waiting, places.fontSize) <= room ? waiting : contents.request;
   };
   const { api } = places.stations;
   const apiTitles = api.height < TWO_LINES ? [stations.api, words.briefApi, ''] : [stations.api];

@@ -1,4 +1,4 @@
-/** The row under the picture: controls to go through the small steps of the event. Their sentences go to the narration. */
+/** The row under the picture: controls to go through the substeps of the event. Their sentences go to the narration. */
 
 import type { ReactNode } from 'react';
 import { isMoving } from '#session';
@@ -9,22 +9,22 @@ import { useWords } from '#ui/feature-text.ts';
 import { lookInside, NodeChooser, useCountsSubsteps, useInside } from '#ui/kit/ring.ts';
 import { useNarrateSubstep } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { stopName, WRITE_STEPS, type WriteWay } from '../core/index.ts';
+import { stopName, WRITE_STEPS, type WritePath } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
-import { follow, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
+import { follow, goToStop, type ShownSubstep, useFollows, type WritePathPosition } from './place.ts';
 import styles from './substeps.module.css';
 
 interface SubstepsProps {
-  readonly shown: Shown;
+  readonly shown: ShownSubstep;
   /** Of the write that the step belongs to. */
-  readonly way: OnWay | undefined;
+  readonly position: WritePathPosition | undefined;
   readonly walk: (by: 1 | -1) => boolean;
   /** A line above the count of substeps. */
   readonly heading: ReactNode;
 }
 
-export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, walk, heading }: SubstepsProps) {
+export function Substeps({ shown: { frame, steps, at, isScene, reading }, position, walk, heading }: SubstepsProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const session = useSession();
@@ -37,8 +37,8 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
   const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
   const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync, reading?.trace) : undefined;
   useNarrateSubstep(sentence && { headline: words.atNode(node, sentence.what), reason: sentence.why, isScene });
-  const stop = follows ? way?.way.stops[way.at] : undefined;
-  const count = way && stop ? words.step(stopName(way.way, stop), WRITE_STEPS) : words.substep(at + 1, steps.length);
+  const stop = follows ? position?.path.stops[position.at] : undefined;
+  const count = position && stop ? words.step(stopName(position.path, stop), WRITE_STEPS) : words.substep(at + 1, steps.length);
   const hasCount = useCountsSubsteps();
   return (
     <section className={styles.substeps} aria-label={words.steps}>
@@ -48,7 +48,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
         <span>{isHere ? hasCount && count : words.elsewhere}</span> {!isHere && <ThereButton frame={frame} />}
       </div>
       <div className={styles.walk} data-moves-run="">
-        {way === undefined || stop === undefined ? (
+        {position === undefined || stop === undefined ? (
           <Dots
             names={steps.map((_step, i) =>
               words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text, isAsync, reading?.trace).what),
@@ -57,7 +57,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
             onGo={(i) => session.chooseSubstep(frame.number, i)}
           />
         ) : (
-          <WayDots way={way.way} at={stop.number - 1} />
+          <WritePathDots path={position.path} at={stop.number - 1} />
         )}
         <Button kind="icon" data-low="" label={words.previous} onClick={() => walk(-1)}>
           <Icon name="left" />
@@ -65,7 +65,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, way, w
         <Button kind="icon" data-low="" label={words.next} onClick={() => walk(1)}>
           <Icon name="right" />
         </Button>
-        {way !== undefined && (
+        {position !== undefined && (
           <label className={styles.follow} title={words.followHint}>
             <input type="checkbox" checked={follows} onChange={({ target }) => follow(session, target.checked)} />
             {words.follow}
@@ -89,7 +89,7 @@ function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
 }
 
 /** The thirteen steps of a write; those that have not happened yet cannot be gone to. */
-function WayDots({ way: { stops }, at }: { readonly way: WriteWay; readonly at: number }) {
+function WritePathDots({ path: { stops }, at }: { readonly path: WritePath; readonly at: number }) {
   const session = useSession();
   const { inside: words } = useWords(INSIDE_WORDS);
   const names = Array.from({ length: WRITE_STEPS }, (_, i) => words.step(`${i + 1}`, WRITE_STEPS));

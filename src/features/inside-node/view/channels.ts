@@ -1,7 +1,7 @@
 /** The Go channels between the parts of a node: their arrows, and which of them a substep uses. */
 
 import type { ClusterSetup, Frame } from '#sim';
-import { type CoreInput, isExitOfRaftexample, type SmallStep } from '../core/index.ts';
+import { type CoreInput, isExitOfRaftexample, type Substep } from '../core/index.ts';
 import { bottomOf, type Places, type Point, rightOf } from './places.ts';
 import { type NodeProgram, programOf, UPPER_CHANNELS } from './program.ts';
 
@@ -62,7 +62,7 @@ export function channelArrows(places: Places, program: NodeProgram, used: readon
 }
 
 /** As in the library's node.go, proposals use propc wherever they come from, and confc carries only changes that are applied. */
-export function usedChannels(step: SmallStep, frame: Frame, inputs: readonly CoreInput[], setup: ClusterSetup): readonly Channel[] {
+export function usedChannels(step: Substep, frame: Frame, inputs: readonly CoreInput[], setup: ClusterSetup): readonly Channel[] {
   const { event } = frame;
   const program = programOf(setup);
   const names = UPPER_CHANNELS[program];
@@ -102,7 +102,7 @@ export function usedChannels(step: SmallStep, frame: Frame, inputs: readonly Cor
 }
 
 /** The etcd server passes every committed entry through applyc. raftexample passes only writes through commitC. */
-function applyChannels({ facts }: SmallStep, program: NodeProgram): readonly Channel[] {
+function applyChannels({ facts }: Substep, program: NodeProgram): readonly Channel[] {
   const isChange = facts.some(({ type }) => type === 'ConfApplied');
   if (program === 'etcd') return isChange ? ['applyc', 'confc'] : ['applyc'];
   if (isChange) return ['confc'];

@@ -2,7 +2,7 @@
 import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Frame, NodeView } from '#sim';
 import { opText } from '#view/step';
-import { type LoopReading, loopDuring, type SmallStep } from '../core/index.ts';
+import { type LoopReading, loopDuring, type Substep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { type Channel, usedChannels } from './channels.ts';
 import { type Counter, countersOf, stepLines, ticksSince } from './core-lines.ts';
@@ -11,12 +11,12 @@ import { changesHeldProposals, type WaitingProposals, waitingProposals } from '.
 import { type NodeProgram, programOf } from './program.ts';
 import { type ReadyRow, readyRows } from './ready-rows.ts';
 
-export interface Substep {
+export interface SubstepPosition {
   readonly frame: Frame;
   readonly previous: Frame;
   readonly node: NodeId;
   /** Empty if the event is not this node's. */
-  readonly steps: readonly SmallStep[];
+  readonly steps: readonly Substep[];
   readonly at: number;
   /** Undefined while the copy of the run catches up. */
   readonly reading: LoopReading | undefined;
@@ -38,7 +38,7 @@ export interface Contents {
   readonly snapshot: Index;
 }
 
-export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideText): Contents {
+export function contentsOf(substep: SubstepPosition, setup: ClusterSetup, text: InsideText): Contents {
   const { frame, previous, node, steps, at, reading } = substep;
   const isAsync = setup.asyncStorageWrites;
   const now = frame.nodes[node - 1] as NodeView;
@@ -72,7 +72,7 @@ export function contentsOf(substep: Substep, setup: ClusterSetup, text: InsideTe
 }
 
 /** A request is ticked off or crossed out once the node has responded to it. */
-function requestOf({ frame: { calls, http, event, number }, node, steps, at }: Substep, text: InsideText): string {
+function requestOf({ frame: { calls, http, event, number }, node, steps, at }: SubstepPosition, text: InsideText): string {
   const call = calls.findLast((each) => each.node === node && (each.status === 'pending' || steps.some(({ call }) => call === each.call)));
   if (call !== undefined) {
     const last = steps.slice(0, at + 1).findLast((step) => step.call === call.call)?.kind;

@@ -14,8 +14,8 @@ export function describeInside(
 ): { readonly lines: readonly string[]; readonly brief: string } {
   const words = text.inside;
   const { holds, etcd, stations } = words;
-  const { inner } = scene;
-  const { server } = inner;
+  const { internals } = scene;
+  const { server } = internals;
   const line = (name: string, parts: readonly string[]) => (parts.length === 0 ? [] : [holds.line(name, parts)]);
   const part = (station: NamedPart, title: string = stations[station]) => {
     const name = PART_NAMES[contents.program][station];
@@ -41,14 +41,14 @@ export function describeInside(
       ...more,
     ]);
   const ready = line(part('loop', contents.loopTitle), rows);
-  const pairs = [...inner.pairs].map(([key, value]) => `${key} = ${value}`);
+  const pairs = [...internals.pairs].map(([key, value]) => `${key} = ${value}`);
   const lines = [
     ...line(part('api'), contents.request === '' ? [] : [contents.request]),
-    ...line(part('store'), [inner.loaded === undefined ? holds.pairs(pairs) : words.compacted(inner.loaded), ...ofServer]),
+    ...line(part('store'), [internals.loaded === undefined ? holds.pairs(pairs) : words.compacted(internals.loaded), ...ofServer]),
     ...line(
       part('core'),
       scene.isUp
-        ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(inner), ...counters, describeTally(scene.tally, text)]
+        ? [...contents.inputs, ...contents.stepLines, words.ready.hardState(internals), ...counters, describeTally(scene.tally, text)]
         : [],
     ),
     ...line(contents.channels.includes('errorC') ? holds.closed : holds.channels, contents.channels),
@@ -66,9 +66,14 @@ export function describeInside(
       holds.noStream,
       scene.missingStreams.map(({ from, to }) => `${from} → ${to}`),
     ),
-    ...log('unstable', inner.stable + 1, inner.last),
-    ...log('memory', inner.held + 1, inner.written),
-    ...log('disk', inner.held + 1, inner.durable, inner.written > inner.durable ? [holds.notOnDisk(inner.durable + 1, inner.written)] : []),
+    ...log('unstable', internals.stable + 1, internals.last),
+    ...log('memory', internals.held + 1, internals.written),
+    ...log(
+      'disk',
+      internals.held + 1,
+      internals.durable,
+      internals.written > internals.durable ? [holds.notOnDisk(internals.durable + 1, internals.written)] : [],
+    ),
   ];
   return { lines, brief: contents.isPast ? '' : ready.join('') };
 }

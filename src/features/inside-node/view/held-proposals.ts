@@ -1,7 +1,7 @@
 /** The proposals that wait in a raftexample node, by the channel at which they wait. */
 import type { NodeView } from '#sim';
 import { commandText } from '#view/log';
-import type { SmallStep } from '../core/index.ts';
+import type { Substep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import type { Channel } from './channels.ts';
 import { changesLabel, entryLabel } from './entry-label.ts';
@@ -13,7 +13,7 @@ export type WaitingProposals = Readonly<Partial<Record<Channel, readonly string[
 
 const MAX_LETTERS = 12;
 
-export function changesHeldProposals({ facts }: SmallStep): boolean {
+export function changesHeldProposals({ facts }: Substep): boolean {
   return facts.some(({ type }) => type === 'ProposalHeld' || type === 'ProposalsReleased');
 }
 

@@ -1,8 +1,8 @@
-/** What goes along the way of a small step, in a few letters. */
-import type { SmallStep } from '../core/index.ts';
+/** What goes along the way of a substep, in a few letters. */
+import type { Substep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 
-export function loadOf({ kind, from, to }: SmallStep, text: InsideText, hasSnapshot: boolean): string {
+export function loadOf({ kind, from, to }: Substep, text: InsideText, hasSnapshot: boolean): string {
   const entries = from >= to ? `${to}` : `${from}–${to}`;
   switch (kind) {
     case 'ask':

@@ -1,11 +1,11 @@
-/** All that is drawn of the inside of one node at one small step. */
+/** All that is drawn of the inside of one node at one substep. */
 import type { Entry, Index, Message, NodeId } from '#raft';
 import { entryAt, type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn } from '#sim';
-import type { PeerMessage, SmallStep } from '../core/index.ts';
-import { entryIn, hasUnsavedSnapshot, type Inner, innerAfter, innerOf, type Moment } from './inner.ts';
+import type { PeerMessage, Substep } from '../core/index.ts';
+import { arrowsOf, type StationArrow, stationsOf } from './arrows.ts';
+import { entryIn, hasUnsavedSnapshot, internalsAfter, internalsOf, type NodeInternals, type NodeTransition } from './internals.ts';
 import { type Connection, connectionLine, type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
 import { type Tally, tallyOf } from './tally.ts';
-import { stationsOf, type Way, waysOf } from './ways.ts';
 
 export interface Cell {
   readonly row: LogStation;
@@ -31,7 +31,7 @@ export interface InsideScene {
   /** The term, the vote and the commit index that are synced to disk. */
   readonly synced: Pick<NodeView['durable'], 'term' | 'vote' | 'commit'>;
   readonly places: Places;
-  readonly inner: Inner;
+  readonly internals: NodeInternals;
   /** This substep has changed the term, the vote or the commit index. */
   readonly isStateNew: boolean;
   /** The logs that end before the first index in sight. */
@@ -43,7 +43,7 @@ export interface InsideScene {
   readonly missingStreams: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly isUp: boolean;
   readonly lit: readonly Station[];
-  readonly ways: readonly Way[];
+  readonly arrows: readonly StationArrow[];
   readonly cells: readonly Cell[];
   /** What only a snapshot has, from the left edge to here. */
   readonly snapshots: readonly { readonly row: LogStation; readonly to: number; readonly index: Index; readonly onDisk: boolean }[];
@@ -60,7 +60,7 @@ export interface InsideScene {
   readonly more: number;
   readonly connections: readonly Connection[];
   readonly travelling: readonly Travelling[];
-  readonly step: SmallStep | undefined;
+  readonly step: Substep | undefined;
   /** The bit that this event has flipped on the node's disk. */
   readonly flipped: { readonly offset: number; readonly bit: number } | undefined;
 }
@@ -73,11 +73,11 @@ interface Looked {
   readonly previous: Frame;
   readonly node: NodeId;
   /** Of the event, if it is this node's. */
-  readonly steps: readonly SmallStep[];
+  readonly steps: readonly Substep[];
   /** Which of them is shown, from 0. */
   readonly at: number;
   readonly written: Index;
-  readonly replaced?: Moment['replaced'];
+  readonly replaced?: NodeTransition['replaced'];
   /** The latest snapshot that the node has taken, which may not be synced yet. */
   readonly snapshot?: Index;
   /** Snapshots share the stream. */
@@ -90,10 +90,10 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   const now = frame.nodes[node - 1];
   if (now === undefined) return undefined;
   const was = previous.nodes[node - 1] ?? now;
-  const moment: Moment = { was, now, steps, written, replaced };
+  const transition: NodeTransition = { was, now, steps, written, replaced };
   const step = steps[at];
-  const inner = step === undefined ? innerOf(now, written, replaced) : innerAfter(moment, at + 1);
-  const before = step === undefined ? inner : innerAfter(moment, at);
+  const internals = step === undefined ? internalsOf(now, written, replaced) : internalsAfter(transition, at + 1);
+  const before = step === undefined ? internals : internalsAfter(transition, at);
   const others = peersOf(frame, node);
   const places = placesIn(size, others.length, lastIndexOf(now.log));
   const peers = others.map((other, i) => ({ node: other, at: places.peers[i] ?? { x: 0, y: 0 } }));
@@ -107,7 +107,7 @@ export function insideScene(looked: Looked): InsideScene | undefined {
     const peer = peerAt(message.from === node ? message.to : message.from);
     return peer && connectionLine(places, peer, connectionOf(message, looked));
   };
-  const cells = cellsOf(moment, inner, before, first, xOf);
+  const cells = cellsOf(transition, internals, before, first, xOf);
   // A disk fault does not start a node that is down.
   const isUp = step === undefined || step.kind === 'disk' ? now.health === 'up' : step.kind !== 'stop';
   const [from, to] = [xOf(first), columns.x + columns.count * columns.width];
@@ -115,22 +115,22 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   const within = (x: number) => Math.max(from, Math.min(to, x));
   return {
     places,
-    inner,
-    isStateNew: inner.term !== before.term || inner.vote !== before.vote || inner.commit !== before.commit,
-    outOfSight: isUp ? endingBefore(first, inner) : [],
-    tally: tallyOf(moment, inner, at),
+    internals,
+    isStateNew: internals.term !== before.term || internals.vote !== before.vote || internals.commit !== before.commit,
+    outOfSight: isUp ? endingBefore(first, internals) : [],
+    tally: tallyOf(transition, internals, at),
     cuts: frame.links.filter((link) => link.cut && (link.from === node || link.to === node)),
     missingStreams,
     synced: now.durable,
     isUp,
     lit: step === undefined ? [] : stationsOf(step),
-    ways: step === undefined ? [] : waysOf(step, places, within(xOf(end)), lineOf, now.server !== undefined),
+    arrows: step === undefined ? [] : arrowsOf(step, places, within(xOf(end)), lineOf, now.server !== undefined),
     cells,
-    snapshots: snapshotsOf(inner, snapshot, isUp, (index) => within(xOf(index + 1))).filter((each) => each.to > from),
+    snapshots: snapshotsOf(internals, snapshot, isUp, (index) => within(xOf(index + 1))).filter((each) => each.to > from),
     filledTo: within(xOf(end)),
     indexes: Array.from({ length: columns.count }, (_, i) => first + i).filter((index) => index < end),
-    lostFrom: within(xOf(inner.durable + 1)),
-    ends: [within(xOf(inner.commit + 1)), within(xOf(inner.applied + 1))],
+    lostFrom: within(xOf(internals.durable + 1)),
+    ends: [within(xOf(internals.commit + 1)), within(xOf(internals.applied + 1))],
     peers,
     more: frame.nodes.length - 1 - peers.length,
     connections: looked.oneConnection && missingStreams.length === 0 ? ['stream'] : ['stream', 'pipeline'],
@@ -140,7 +140,7 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   };
 }
 
-function endingBefore(first: Index, { held, written, durable }: Inner): InsideScene['outOfSight'] {
+function endingBefore(first: Index, { held, written, durable }: NodeInternals): InsideScene['outOfSight'] {
   const ends = [
     { row: 'memory', last: Math.max(held, written) },
     { row: 'disk', last: Math.max(held, written, durable) },
@@ -148,8 +148,8 @@ function endingBefore(first: Index, { held, written, durable }: Inner): InsideSc
   return ends.filter(({ last }) => last > 0 && last < first);
 }
 
-function snapshotsOf(inner: Inner, taken: Index, isUp: boolean, endOf: (index: Index) => number): InsideScene['snapshots'] {
-  const { held, snapshot, unstableSnapshot } = inner;
+function snapshotsOf(internals: NodeInternals, taken: Index, isUp: boolean, endOf: (index: Index) => number): InsideScene['snapshots'] {
+  const { held, snapshot, unstableSnapshot } = internals;
   // The log keeps some entries that its snapshot covers too.
   const index = Math.max(held, snapshot, taken);
   const disk = { row: 'disk', to: endOf(held), index, onDisk: snapshot >= index } as const;
@@ -157,26 +157,32 @@ function snapshotsOf(inner: Inner, taken: Index, isUp: boolean, endOf: (index: I
   return isUp ? [received, { ...disk, row: 'memory', onDisk: false }, disk] : [disk];
 }
 
-function cellsOf(moment: Moment, inner: Inner, before: Inner, first: Index, xOf: (index: Index) => number): readonly Cell[] {
-  const old = hasUnsavedSnapshot(inner) ? (moment.replaced?.node ?? moment.was) : undefined;
-  const written = old ? inner.written : Math.min(inner.written, inner.last);
+function cellsOf(
+  transition: NodeTransition,
+  internals: NodeInternals,
+  before: NodeInternals,
+  first: Index,
+  xOf: (index: Index) => number,
+): readonly Cell[] {
+  const old = hasUnsavedSnapshot(internals) ? (transition.replaced?.node ?? transition.was) : undefined;
+  const written = old ? internals.written : Math.min(internals.written, internals.last);
   const row = (name: LogStation, from: Index, to: Index, had: Index): readonly Cell[] => {
     const cells: Cell[] = [];
     const source = name === 'unstable' ? undefined : old;
-    const { commit } = source ?? inner;
+    const { commit } = source ?? internals;
     for (let index = Math.max(first, from); index <= to; index++) {
-      const entry = source ? entryAt(source.log, index) : entryIn(moment, index);
+      const entry = source ? entryAt(source.log, index) : entryIn(transition, index);
       if (entry === undefined) continue;
-      const onDisk = name === 'disk' && index <= inner.durable;
+      const onDisk = name === 'disk' && index <= internals.durable;
       const fresh = index > had || (onDisk && index > before.durable);
       cells.push({ row: name, index, entry, x: xOf(index), onDisk, committed: index <= commit, fresh });
     }
     return cells;
   };
   return [
-    ...row('unstable', inner.stable + 1, inner.last, before.last),
-    ...row('memory', inner.held + 1, written, before.written),
-    ...row('disk', inner.held + 1, Math.max(inner.durable, written), Math.max(before.durable, before.written)),
+    ...row('unstable', internals.stable + 1, internals.last, before.last),
+    ...row('memory', internals.held + 1, written, before.written),
+    ...row('disk', internals.held + 1, Math.max(internals.durable, written), Math.max(before.durable, before.written)),
   ];
 }
 
@@ -193,8 +199,8 @@ function peersOf(frame: Frame, node: NodeId): readonly NodeView[] {
 }
 
 function missingStreamsOf(node: NodeView, peers: readonly NodeView[]): InsideScene['missingStreams'] {
-  const ways = peers.flatMap((peer) => [[node, peer] as const, [peer, node] as const]);
-  return ways.filter(([from]) => from.server?.isUnreachable).map(([from, to]) => ({ from: from.id, to: to.id }));
+  const directions = peers.flatMap((peer) => [[node, peer] as const, [peer, node] as const]);
+  return directions.filter(([from]) => from.server?.isUnreachable).map(([from, to]) => ({ from: from.id, to: to.id }));
 }
 
 function connectionOf({ type, isFromUnreachable }: PeerMessage, { oneConnection }: Looked): Connection {

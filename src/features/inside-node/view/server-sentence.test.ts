@@ -3,7 +3,7 @@ import { presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EN, fetchChinese } from '#view/text';
-import { extendInsides, smallSteps } from '../core/index.ts';
+import { extendInsides, substepsIn } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from './sentence.ts';
 
@@ -16,7 +16,7 @@ test('a command that is typed goes through the etcd server, its core and its sto
     { ...(await fetchChinese()), ...INSIDE_WORDS.zh },
   ]) {
     const said = frames.slice(1).flatMap((frame) => {
-      const steps = smallSteps(insides, frames[frame.number - 1] as Frame, frame);
+      const steps = substepsIn(insides, frames[frame.number - 1] as Frame, frame);
       return steps.map((_step, at) => stepSentence(steps, at, frame, text));
     });
     expect(said.filter(({ what }) => what === '')).toEqual([]);

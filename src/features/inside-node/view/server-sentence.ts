@@ -3,17 +3,17 @@ import type { Frame, NodeView } from '#sim';
 import { entryAt } from '#sim';
 import { entryText } from '#view/log';
 import { factSentences } from '#view/step';
-import type { SmallStep } from '../core/index.ts';
+import type { Substep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
-import { isCall } from './ways.ts';
+import { isCall } from './arrows.ts';
 
 /** Characters of what was typed or printed that a sentence has room for. */
 const MOST = 60;
 
-const TERMINAL_STEPS: readonly SmallStep['kind'][] = ['ask', 'arrive', 'call', 'print'];
+const TERMINAL_STEPS: readonly Substep['kind'][] = ['ask', 'arrive', 'call', 'print'];
 
 /** Undefined: the step is of Raft, or of a client that uses a button. */
-export function serverSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText): readonly string[] | undefined {
+export function serverSentence(steps: readonly Substep[], at: number, frame: Frame, text: InsideText): readonly string[] | undefined {
   const node = frame.event.type === 'origin' ? undefined : frame.nodes[frame.event.node - 1];
   const step = steps[at];
   if (node === undefined || step === undefined) return undefined;
@@ -49,16 +49,16 @@ export function serverSentence(steps: readonly SmallStep[], at: number, frame: F
   }
 }
 
-function proposed(steps: readonly SmallStep[], at: number, node: NodeView, text: InsideText): readonly string[] {
+function proposed(steps: readonly Substep[], at: number, node: NodeView, text: InsideText): readonly string[] {
   const { etcd } = text.inside;
-  const { from, to } = steps[at] as SmallStep;
+  const { from, to } = steps[at] as Substep;
   if (to > 0) return etcd.propose(namesOf(node, from, to, text));
   const next = steps.slice(at + 1).find(({ flights }) => flights.length > 0);
   return next?.flights[0]?.message.type === 'MsgProp' ? etcd.forward : etcd.read;
 }
 
 /** Undefined: entries without a request, which are told as everywhere. */
-function applied({ from, to, facts }: SmallStep, node: NodeView, text: InsideText): readonly string[] | undefined {
+function applied({ from, to, facts }: Substep, node: NodeView, text: InsideText): readonly string[] | undefined {
   const names = facts.length > 0 ? '' : namesOf(node, from, to, text);
   return names === '' ? undefined : text.inside.etcd.apply(from, to, names, node.server?.revision ?? 0);
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '#scenario';
 import { randomScenario } from '#testkit/scenario/sample/random';
-import { extendInsides, machineOf, smallSteps, writtenBy } from '../core/index.ts';
-import { innerAfter } from './inner.ts';
+import { extendInsides, machineOf, substepsIn, writtenBy } from '../core/index.ts';
+import { internalsAfter } from './internals.ts';
 import { tallyOf } from './tally.ts';
 
 /** The tally after each event of a seeded random run, and the node's state in that frame. */
@@ -14,10 +14,10 @@ function talliesOf(seed) {
     const before = frames[frame.number - 1];
     const id = machineOf(frame);
     const [was, now] = [before.nodes[id - 1], frame.nodes[id - 1]];
-    const steps = smallSteps(insides, before, frame);
+    const steps = substepsIn(insides, before, frame);
     if (was === undefined || now?.health !== 'up' || steps.length === 0) return [];
-    const moment = { was, now, steps, written: writtenBy(insides, id, before.number) };
-    const tally = tallyOf(moment, innerAfter(moment, steps.length), steps.length - 1);
+    const transition = { was, now, steps, written: writtenBy(insides, id, before.number) };
+    const tally = tallyOf(transition, internalsAfter(transition, steps.length), steps.length - 1);
     return { tally, node: now, place: `seed ${seed}, step ${frame.number}` };
   });
 }

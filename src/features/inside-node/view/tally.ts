@@ -2,7 +2,7 @@
 import type { Index, NodeId } from '#raft';
 import { halvesOf } from '#sim';
 import type { InsideText } from '../text/index.ts';
-import { entryIn, type Inner, type Moment } from './inner.ts';
+import { entryIn, type NodeInternals, type NodeTransition } from './internals.ts';
 
 export interface Tally {
   readonly of: 'voters' | 'votes' | 'preVotes' | 'copies';
@@ -17,28 +17,28 @@ export interface Tally {
 }
 
 /** `inner` is the state after substep `at`. */
-export function tallyOf(moment: Moment, inner: Inner, at: number): Tally {
-  const { was, steps } = moment;
-  const { conf, state } = inner;
+export function tallyOf(transition: NodeTransition, internals: NodeInternals, at: number): Tally {
+  const { was, steps } = transition;
+  const { conf, state } = internals;
   const facts = steps.slice(0, at + 1).flatMap((step) => step.facts);
   const hasWon = facts.some(({ type }) => type === 'BecameLeader');
   if (hasWon || state === 'StateCandidate' || state === 'StatePreCandidate') {
-    const halves = halvesOf(conf, (voter) => inner.votes.some(({ id, granted }) => id === voter && granted));
+    const halves = halvesOf(conf, (voter) => internals.votes.some(({ id, granted }) => id === voter && granted));
     return { of: state === 'StatePreCandidate' ? 'preVotes' : 'votes', index: 0, halves, isLit: hasWon };
   }
   const isChanged = facts.some(({ type }) => type === 'ConfApplied');
-  const hasCommitted = inner.commit > was.commit;
-  const index = state !== 'StateLeader' || isChanged ? 0 : hasCommitted ? inner.commit : nextToCommit(moment, inner);
+  const hasCommitted = internals.commit > was.commit;
+  const index = state !== 'StateLeader' || isChanged ? 0 : hasCommitted ? internals.commit : nextToCommit(transition, internals);
   if (index > 0) {
-    const halves = halvesOf(conf, (id) => matchOf(moment, inner, id) >= index);
+    const halves = halvesOf(conf, (id) => matchOf(transition, internals, id) >= index);
     return { of: 'copies', index, halves, isLit: hasCommitted };
   }
   const halves = halvesOf(conf, (id) => isChanged && !was.conf.voters.includes(id) && !conf.votersOutgoing.includes(id));
   const isStepped = at > 0 || steps.length === 1;
-  return { of: 'voters', index: 0, halves, isLit: isChanged, change: isStepped && !isChanged ? progressChange(moment) : undefined };
+  return { of: 'voters', index: 0, halves, isLit: isChanged, change: isStepped && !isChanged ? progressChange(transition) : undefined };
 }
 
-function progressChange({ was, now }: Moment): Tally['change'] {
+function progressChange({ was, now }: NodeTransition): Tally['change'] {
   for (const { id, state } of now.progress) {
     const before = was.progress.find((each) => each.id === id)?.state ?? state;
     if (before !== state) return { id, from: before.replace('State', ''), to: state.replace('State', '') };
@@ -47,14 +47,14 @@ function progressChange({ was, now }: Moment): Tally['change'] {
 }
 
 /** A leader counts only the copies of entries from its own term (§5.4.2). */
-function nextToCommit(moment: Moment, { commit, last, term }: Inner): Index {
+function nextToCommit(transition: NodeTransition, { commit, last, term }: NodeInternals): Index {
   for (let index = commit + 1; index <= last; index++) {
-    if (entryIn(moment, index)?.term === term) return index;
+    if (entryIn(transition, index)?.term === term) return index;
   }
   return 0;
 }
 
-function matchOf({ was, now, steps }: Moment, { stable }: Inner, id: NodeId): Index {
+function matchOf({ was, now, steps }: NodeTransition, { stable }: NodeInternals, id: NodeId): Index {
   // A leader acknowledges its own entries at Advance.
   if (id === now.id) return stable;
   const current = now.progress.find((each) => each.id === id);

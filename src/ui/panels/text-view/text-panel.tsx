@@ -17,7 +17,7 @@ import styles from './text-panel.module.css';
 const NOTHING: ComponentType<{ readonly number: FrameNumber }> = () => null;
 const INSIDES = features()
   .list.filter(({ view }) => view?.name === 'inside')
-  .map(({ id }) => lazy(async () => (await features().fetchScreen(id)).Told ?? NOTHING));
+  .map(({ id }) => lazy(async () => (await features().fetchScreen(id)).InsideSummary ?? NOTHING));
 
 /** Milliseconds between two texts while playing: who reads along must come to an end. */
 const PACE = 1_000;
@@ -77,7 +77,7 @@ function RunText(): ReactNode {
           <Lines lines={lines} />
         </section>
       ))}
-      {setup.logs === undefined && INSIDES.map((Told) => <Told key="inside" number={frame.number} />)}
+      {setup.logs === undefined && INSIDES.map((InsideSummary) => <InsideSummary key="inside" number={frame.number} />)}
     </article>
   );
 }

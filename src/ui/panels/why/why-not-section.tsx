@@ -1,7 +1,7 @@
 /** Why something does not happen: questions to choose from, and the answer with all its conditions as each side sees them. */
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
-import type { Check, Eyes, Question, WhyNot } from '#view/why';
+import type { Check, CheckGroup, Question, WhyNot } from '#view/why';
 import { groundOfRule, questionsFor, questionText, whyNot } from '#view/why';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { chooseQuestion, useAsking } from '../../state/asking.ts';
@@ -61,19 +61,19 @@ function Answer({ answer }: { readonly answer: WhyNot }) {
       <p className={styles.lead} aria-live={playing ? 'off' : 'polite'}>
         {answer.answer}
       </p>
-      {answer.eyes.map((eyes) => (
-        <EyesList key={eyes.title} eyes={eyes} />
+      {answer.checkGroups.map((group) => (
+        <CheckList key={group.title} group={group} />
       ))}
     </section>
   );
 }
 
-function EyesList({ eyes }: { readonly eyes: Eyes }) {
+function CheckList({ group }: { readonly group: CheckGroup }) {
   return (
     <>
-      <h4 className={styles.subheading}>{eyes.title}</h4>
-      <ul className={styles.checks} aria-label={eyes.title}>
-        {eyes.checks.map((check) => (
+      <h4 className={styles.subheading}>{group.title}</h4>
+      <ul className={styles.checks} aria-label={group.title}>
+        {group.checks.map((check) => (
           <CheckRow key={check.claim} check={check} />
         ))}
       </ul>

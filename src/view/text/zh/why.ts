@@ -217,7 +217,7 @@ const NOT: Not = {
     sending: (from, to) => `节点 ${from} 为什么不向节点 ${to} 发送日志条目？`,
     served: (what) => `${what} 为什么没有得到响应？`,
   },
-  eyes: {
+  groupTitles: {
     leader: (id) => `领导者（节点 ${id}）的视角`,
     stale: (id, term) => `任期 ${term} 的过期领导者（节点 ${id}）的视角`,
     node: (id) => `节点 ${id} 的视角`,

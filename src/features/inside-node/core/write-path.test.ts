@@ -3,31 +3,31 @@ import { PRESETS, presetScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { extendInsides, type Insides, smallSteps } from './index.ts';
-import { stopName, WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
+import { extendInsides, type Insides, substepsIn } from './index.ts';
+import { stopName, WRITE_STEPS, type WritePath, writePathOf } from './write-path.ts';
 
 interface Played {
   readonly insides: Insides;
   readonly frameAt: (number: number) => Frame;
-  readonly ways: readonly WriteWay[];
+  readonly paths: readonly WritePath[];
 }
 
-function waysIn(id: string): Played {
+function pathsIn(id: string): Played {
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
   const { frames, last } = playedOnce(scenario, (scenario.acts.at(-1)?.after ?? 0) + 200);
   const frameAt = (number: number) => frames[number] as Frame;
   const insides = extendInsides(undefined, scenario.cluster, frameAt, last.number);
-  return { insides, frameAt, ways: last.calls.flatMap(({ call, askedIn }) => wayOfWrite(insides, frameAt, askedIn, call) ?? []) };
+  return { insides, frameAt, paths: last.calls.flatMap(({ call, askedIn }) => writePathOf(insides, frameAt, askedIn, call) ?? []) };
 }
 
 test('a write goes through 13 steps on three nodes: the leader, the follower that makes the majority, the leader', () => {
-  const { insides, frameAt, ways } = waysIn('inside-write');
-  expect(ways).toHaveLength(1);
-  const { stops = [], isComplete } = ways[0] ?? {};
+  const { insides, frameAt, paths } = pathsIn('inside-write');
+  expect(paths).toHaveLength(1);
+  const { stops = [], isComplete } = paths[0] ?? {};
   expect(isComplete).toBe(true);
   expect([...new Set(stops.map(({ number }) => number))]).toEqual(Array.from({ length: WRITE_STEPS }, (_, i) => i + 1));
   const told = stops.map(
-    ({ frame, node, at, number }) => `${number} ${node} ${smallSteps(insides, frameAt(frame - 1), frameAt(frame))[at]?.kind}`,
+    ({ frame, node, at, number }) => `${number} ${node} ${substepsIn(insides, frameAt(frame - 1), frameAt(frame))[at]?.kind}`,
   );
   expect(told).toMatchInlineSnapshot(`
     [
@@ -59,12 +59,14 @@ test('a write goes through 13 steps on three nodes: the leader, the follower tha
 });
 
 test('every stop of a write has a name of its own', () => {
-  const [way] = waysIn('inside-write').ways;
-  expect(way.stops.map((stop) => stopName(way, stop)).join(' ')).toBe('1 2 3 4 5a 5b 5c 5d 5e 6 7 8 9a 9b 9c 9d 10 11 12 13a 13b 13c 13d');
+  const [path] = pathsIn('inside-write').paths;
+  expect(path.stops.map((stop) => stopName(path, stop)).join(' ')).toBe(
+    '1 2 3 4 5a 5b 5c 5d 5e 6 7 8 9a 9b 9c 9d 10 11 12 13a 13b 13c 13d',
+  );
 });
 
-test('in every preset a way goes forward in time, and its steps do not go back', () => {
-  const all = PRESETS.flatMap(({ id }) => waysIn(id).ways.map((way) => ({ id, ...way })));
+test('in every preset a write path goes forward in time, and its steps do not go back', () => {
+  const all = PRESETS.flatMap(({ id }) => pathsIn(id).paths.map((path) => ({ id, ...path })));
   expect(all.length).toBeGreaterThan(50);
   for (const { id, call, stops, isComplete } of all) {
     const order = stops.map(({ frame, at, number }) => [number, frame, at] as const);

@@ -1,4 +1,4 @@
-/** For the text view: what happened inside the node in the event shown, a line for each small step. */
+/** For the text view: what happened inside the node in the event shown, a line for each substep. */
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
@@ -7,7 +7,7 @@ import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
 import { useEventInside } from './place.ts';
 
-export function Told({ number }: { readonly number: FrameNumber }) {
+export function SubstepList({ number }: { readonly number: FrameNumber }) {
   const session = useSession();
   const setup = useSetup();
   const text = useWords(INSIDE_WORDS);

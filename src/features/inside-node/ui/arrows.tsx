@@ -5,21 +5,21 @@ import { cssOffset } from '#ui/controls/screen-matrix.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { letterWidth } from '#view/drawing';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type Contents, channelArrows, connectionLine, fixedArrows, type InsideScene, rounded, rowWay } from '../view/index.ts';
+import { type Contents, channelArrows, connectionLine, fixedArrows, type InsideScene, logArrowPoints, rounded } from '../view/index.ts';
 import { loadOf } from '../view/load.ts';
 import { ChannelLine } from './channel-line.tsx';
 import styles from './inside.module.css';
 import parts from './parts.module.css';
 
-interface WaysProps {
+interface ArrowsProps {
   readonly scene: InsideScene;
   readonly contents: Contents;
 }
 
-export function Ways({ scene, contents }: WaysProps) {
+export function Arrows({ scene, contents }: ArrowsProps) {
   const { second } = useWords(INSIDE_WORDS).inside;
-  const { places, ways } = scene;
-  const toDisk = rowWay(places, 'disk', scene.filledTo);
+  const { places, arrows } = scene;
+  const toDisk = logArrowPoints(places, 'disk', scene.filledTo);
   const { disk } = places.stations;
   const labelX = Math.max(scene.filledTo, toDisk.at(-2)?.x ?? 0) + 6;
   return (
@@ -29,7 +29,7 @@ export function Ways({ scene, contents }: WaysProps) {
           <path
             key={name}
             d={rounded(points)}
-            markerEnd={scene.ways.some(({ path }) => path === rounded(points.toReversed())) ? undefined : 'url(#inside-quiet)'}
+            markerEnd={scene.arrows.some(({ path }) => path === rounded(points.toReversed())) ? undefined : 'url(#inside-quiet)'}
           />
         ))}
       </g>
@@ -45,8 +45,8 @@ export function Ways({ scene, contents }: WaysProps) {
           </text>
         </g>
       )}
-      {ways.map(({ path }) => (
-        <path key={path} className={styles.way} d={path} markerEnd="url(#inside-lit)" />
+      {arrows.map(({ path }) => (
+        <path key={path} className={styles.arrow} d={path} markerEnd="url(#inside-lit)" />
       ))}
     </>
   );
@@ -85,10 +85,10 @@ const SAMPLES = 24;
 /** What goes along the ways of a step; it stands above the parts, and is gone when it has come. */
 export function Loads({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
   const text = useWords(INSIDE_WORDS);
-  const { step, ways } = scene;
-  const load = step === undefined ? '' : loadOf(step, text, scene.inner.unstableSnapshot > 0);
+  const { step, arrows } = scene;
+  const load = step === undefined ? '' : loadOf(step, text, scene.internals.unstableSnapshot > 0);
   if (load === '' || matchMedia('(prefers-reduced-motion: reduce)').matches) return null;
-  return ways.filter(({ peer }) => peer === 0).map(({ path }) => <Load key={`${turn} ${path}`} path={path} text={load} />);
+  return arrows.filter(({ peer }) => peer === 0).map(({ path }) => <Load key={`${turn} ${path}`} path={path} text={load} />);
 }
 
 function Load({ path, text }: { readonly path: string; readonly text: string }) {

@@ -1,25 +1,25 @@
 /** The path of one write through the nodes, in 13 steps. */
 import type { Index, NodeId } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
-import { type Insides, machineOf, smallSteps } from './insides.ts';
-import type { SmallStep, StepKind } from './step.ts';
+import { type Insides, machineOf, substepsIn } from './insides.ts';
+import type { Substep, SubstepKind } from './step.ts';
 
-/** One small step on the way. */
-export interface Stop {
+/** One substep on the way. */
+export interface WritePathStop {
   readonly frame: FrameNumber;
   readonly node: NodeId;
-  /** Which small step of the frame, from 0. */
+  /** Which substep of the frame, from 0. */
   readonly at: number;
-  /** 1 to WRITE_STEPS; several small steps may have the same. */
+  /** 1 to WRITE_STEPS; several substeps may have the same. */
   readonly number: number;
 }
 
-export interface WriteWay {
+export interface WritePath {
   readonly call: number;
   readonly entry: Index;
   /** Whose answer made the majority; 0: none so far. */
   readonly follower: NodeId;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly WritePathStop[];
   /** The client has its answer, and the follower that made the majority has applied the entry. */
   readonly isComplete: boolean;
 }
@@ -27,7 +27,7 @@ export interface WriteWay {
 export const WRITE_STEPS = 13;
 
 /** Names a stop by its step. Stops that share a step also get a letter, as in "5b", so that no two stops have the same name. */
-export function stopName({ stops }: WriteWay, stop: Stop): string {
+export function stopName({ stops }: WritePath, stop: WritePathStop): string {
   const sharing = stops.filter(({ number }) => number === stop.number);
   if (sharing.length === 1) return `${stop.number}`;
   const letter = String.fromCharCode('a'.charCodeAt(0) + sharing.indexOf(stop));
@@ -37,24 +37,24 @@ export function stopName({ stops }: WriteWay, stop: Stop): string {
 /** Frames in which a write is looked for; one that takes longer has no way to be shown. */
 const LONGEST = 2_000;
 
-const AT_LEADER: Partial<Record<StepKind, number>> = { ask: 1, propose: 2, append: 3, ready: 4, send: 5, write: 5, flush: 5 };
-const AT_FOLLOWER: Partial<Record<StepKind, number>> = { arrive: 6, append: 7, ready: 8, write: 9, flush: 9 };
-const COMMITTING: Partial<Record<StepKind, number>> = { arrive: 10, commit: 11, send: 12 };
+const AT_LEADER: Partial<Record<SubstepKind, number>> = { ask: 1, propose: 2, append: 3, ready: 4, send: 5, write: 5, flush: 5 };
+const AT_FOLLOWER: Partial<Record<SubstepKind, number>> = { arrive: 6, append: 7, ready: 8, write: 9, flush: 9 };
+const COMMITTING: Partial<Record<SubstepKind, number>> = { arrive: 10, commit: 11, send: 12 };
 
 /** Of a client's call, as far as `insides` reaches. Undefined: the node that was asked made no entry of it, or had the entry committed alone. */
-export function wayOfWrite(
+export function writePathOf(
   insides: Insides,
   frameAt: (number: FrameNumber) => Frame,
   askedIn: FrameNumber,
   call: number,
-): WriteWay | undefined {
-  const stepsAt = (number: FrameNumber) => smallSteps(insides, frameAt(number - 1), frameAt(number));
+): WritePath | undefined {
+  const stepsAt = (number: FrameNumber) => substepsIn(insides, frameAt(number - 1), frameAt(number));
   const leader = machineOf(frameAt(askedIn));
   const asked = stepsAt(askedIn);
   const entry = asked.find(({ kind }) => kind === 'append')?.to;
   if (entry === undefined || asked[0]?.call !== call) return undefined;
   const stops = numbered(asked, askedIn, leader, AT_LEADER);
-  const followers = new Map<NodeId, Stop[]>();
+  const followers = new Map<NodeId, WritePathStop[]>();
   const seen = { saved: false, committedBy: 0, applied: false, answered: false, followed: false };
   const end = Math.min(insides.last.number, askedIn + LONGEST);
   for (let number = askedIn + 1; number <= end && !(seen.answered && seen.followed); number++) {
@@ -100,17 +100,22 @@ export function wayOfWrite(
   return { call, entry, follower: seen.committedBy, stops, isComplete: seen.answered && seen.followed };
 }
 
-function numbered(steps: readonly SmallStep[], frame: FrameNumber, node: NodeId, numbers: Partial<Record<StepKind, number>>): Stop[] {
+function numbered(
+  steps: readonly Substep[],
+  frame: FrameNumber,
+  node: NodeId,
+  numbers: Partial<Record<SubstepKind, number>>,
+): WritePathStop[] {
   return steps.flatMap(({ kind }, at) => {
     const number = numbers[kind];
     return number === undefined ? [] : [{ frame, node, at, number }];
   });
 }
 
-function reaches(steps: readonly SmallStep[], kind: StepKind, entry: Index): boolean {
+function reaches(steps: readonly Substep[], kind: SubstepKind, entry: Index): boolean {
   return steps.some((step) => step.kind === kind && covers(step, entry));
 }
 
-function covers({ from, to }: SmallStep, entry: Index): boolean {
+function covers({ from, to }: Substep, entry: Index): boolean {
   return from <= entry && entry <= to;
 }

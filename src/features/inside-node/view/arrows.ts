@@ -1,9 +1,9 @@
-/** The way of a small step through a node: where it begins, where it ends, and the line between. */
+/** The way of a substep through a node: where it begins, where it ends, and the line between. */
 import type { Message, NodeId } from '#raft';
-import { isExitOfRaftexample, isFirstStart, type SmallStep } from '../core/index.ts';
+import { isExitOfRaftexample, isFirstStart, type Substep } from '../core/index.ts';
 import { bottomOf, type LogStation, middleOf, type Places, type Point, rightOf, type Station } from './places.ts';
 
-export interface Way {
+export interface StationArrow {
   /** An SVG path. */
   readonly path: string;
   /** The other node at its end; 0: it stays inside, or goes to the client. */
@@ -11,7 +11,7 @@ export interface Way {
 }
 
 /** The parts of a node that a step is about, in its order: they are lit. */
-export function stationsOf({ kind, flights, facts }: SmallStep): readonly Station[] {
+export function stationsOf({ kind, flights, facts }: Substep): readonly Station[] {
   if (facts.some(({ type }) => type === 'ConfApplied')) return ['loop', 'core'];
   if (kind === 'arrive' && isCall(flights)) return ['transport', 'api'];
   if (facts.some(isFirstStart)) return ['core'];
@@ -73,23 +73,23 @@ export function stationsOf({ kind, flights, facts }: SmallStep): readonly Statio
  * Returns the arrows of a substep, apart from the channels. `logEnd`: the right edge of the entries. `lineOf`: a message's connection.
  * `isServer`: the node is an etcd server, whose proposals do not pass the store.
  */
-export function waysOf(
-  step: SmallStep,
+export function arrowsOf(
+  step: Substep,
   places: Places,
   logEnd: number,
   lineOf: (message: Message) => readonly Point[] | undefined,
   isServer: boolean,
-): readonly Way[] {
+): readonly StationArrow[] {
   const { core, unstable } = places.stations;
   const { fromClient, toStore, toTransport } = fixedArrows(places);
-  const inside = (points: readonly Point[]): Way => ({ path: rounded(points), peer: 0 });
-  const toDisk = rowWay(places, 'disk', logEnd);
+  const inside = (points: readonly Point[]): StationArrow => ({ path: rounded(points), peer: 0 });
+  const toDisk = logArrowPoints(places, 'disk', logEnd);
   const arrives = step.kind === 'arrive';
-  const onWire = step.flights.flatMap(({ message }): readonly Way[] => {
+  const onWire = step.flights.flatMap(({ message }): readonly StationArrow[] => {
     const line = lineOf(message);
     return line === undefined ? [] : [{ path: rounded(arrives ? line.toReversed() : line), peer: arrives ? message.from : message.to }];
   });
-  const wires = [...new Map(onWire.map((way) => [way.path, way])).values()];
+  const wires = [...new Map(onWire.map((arrow) => [arrow.path, arrow])).values()];
   if (step.facts.some((fact) => isFirstStart(fact) || fact.type === 'ProposalsReleased')) return [];
   switch (step.kind) {
     case 'ask':
@@ -110,7 +110,7 @@ export function waysOf(
     case 'send':
       return [inside(toTransport), ...wires];
     case 'write':
-      return [inside(rowWay(places, 'memory', logEnd)), inside(toDisk)];
+      return [inside(logArrowPoints(places, 'memory', logEnd)), inside(toDisk)];
     case 'snapshot':
       return [inside(toDisk)];
     case 'flushed':
@@ -125,7 +125,7 @@ export function waysOf(
 }
 
 /** Between etcd servers, and not of Raft. */
-export function isCall(flights: SmallStep['flights']): boolean {
+export function isCall(flights: Substep['flights']): boolean {
   return flights[0]?.message.type === 'gRPC';
 }
 
@@ -141,7 +141,7 @@ export function fixedArrows({ stations }: Places): Readonly<Record<'fromClient' 
 }
 
 /** From the node loop to the end of a log or, past a stacked core, to its beginning. */
-export function rowWay({ stations, isStacked }: Places, row: LogStation, logEnd: number): readonly Point[] {
+export function logArrowPoints({ stations, isStacked }: Places, row: LogStation, logEnd: number): readonly Point[] {
   const { loop } = stations;
   const { y } = middleOf(stations[row]);
   const top = bottomOf(loop);
