@@ -91,7 +91,8 @@ function hiddenStateOf(setup: Partial<ClusterSetup>, script: Script) {
   }
   const traces = tracesOf(run);
   return {
-    ...run.cost,
+    touched: run.cost.touched,
+    kept: run.cost.kept,
     distinctDisks: new Set(disks).size,
     disks: digest(disks),
     readys: traces.flatMap(({ readys }) => readys).length,

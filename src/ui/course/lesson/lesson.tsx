@@ -28,9 +28,9 @@ export function Lesson({ open }: { readonly open: OpenLesson }) {
 function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: string }) {
   const { course: words } = useText();
   const { next, closing } = open.host ?? {};
-  useShowScene({ isHidden: true });
+  useShowScene({ isHidden: true, isBroken: true });
   return (
-    <section className={`${styles.lesson} ${styles.failure}`} aria-label={words.label}>
+    <section className={styles.lesson} aria-label={words.label}>
       <HostBar of={open} isAtEnd />
       <p className={styles.said} role="alert">
         <strong>{words.broken}</strong> {cause} <UpdateOffer />
