@@ -1,37 +1,37 @@
-/** What happens to the files of a machine that is down. */
+/** The disk faults that can be injected into a node while it is down. */
 import { type Disk, type PortableFile, replaceFiles } from '#wal';
 import type { DamagePlace, MachineFact } from './protocol.ts';
 
-/** One record in its frame: a length word of 8 bytes, the record, padding up to a multiple of 8. */
+/** The position of a WAL record with its framing: an 8-byte length, the record, and padding to a multiple of 8 bytes. */
 interface Frame {
   readonly path: string;
   readonly offset: number;
   readonly bytes: number;
 }
 
-/** A stretch of a file. */
-type Place = Frame;
+/** A range of bytes in a file. */
+type ByteRange = Frame;
 
 const LENGTH_BYTES = 8;
 const SEGMENTS = 'wal';
 const SNAPSHOTS = 'snap';
 const NEWEST = 'newest';
-/** Every log begins with these: crc, metadata, and the mark of the empty snapshot or a state. */
+/** The number of records that begin every WAL segment: a CRC, the metadata, and the empty snapshot's marker or a hard state. */
 const HEAD_RECORDS = 3;
 
-/** Turns one bit over. */
+/** Flips one bit in the given part of the files. `bit` wraps around if that part is shorter. */
 export function damage(disk: Disk, where: DamagePlace, bit: number): MachineFact {
-  const place = placeOf(disk, where);
-  if (place === undefined) return { type: 'NothingToDamage' };
-  const offset = place.offset + (Math.floor(bit / 8) % place.bytes);
-  const old = disk.read(place.path)?.buffer[offset] ?? 0;
-  disk.damage(place.path, offset, Uint8Array.of(old ^ (1 << (bit % 8))));
-  return { type: 'Damaged', file: place.path.slice(place.path.indexOf('/') + 1), offset, bit: bit % 8 };
+  const range = rangeOf(disk, where);
+  if (range === undefined) return { type: 'NothingToDamage' };
+  const offset = range.offset + (Math.floor(bit / 8) % range.bytes);
+  const old = disk.read(range.path)?.buffer[offset] ?? 0;
+  disk.damage(range.path, offset, Uint8Array.of(old ^ (1 << (bit % 8))));
+  return { type: 'Damaged', file: range.path.slice(range.path.indexOf('/') + 1), offset, bit: bit % 8 };
 }
 
 /**
- * A log is only ever appended to, so what an old copy of it lacks is its end. At least the first record of the oldest segment stays. Files of
- * snapshots may stay: without their records in the log they mean nothing.
+ * Simulates restoring an old copy of the disk by removing the WAL's last `records` records, which works because a WAL only grows. The
+ * oldest segment's header stays. Snapshot files stay too, because recovery ignores those that the WAL does not mention.
  */
 export function restoreOld(disk: Disk, records: number): MachineFact {
   const frames = framesOf(disk);
@@ -39,7 +39,7 @@ export function restoreOld(disk: Disk, records: number): MachineFact {
   const last = frames[kept - 1];
   if (last === undefined) return { type: 'OldDiskRestored', records: 0 };
   for (const path of segmentPaths(disk)) if (path > last.path) disk.remove(path);
-  // Cut, and extended again with zeros, as a segment is that has room.
+  // Truncate the segment, and fill it with zeros to its preallocated size.
   const size = disk.read(last.path)?.size ?? 0;
   disk.truncate(last.path, last.offset + last.bytes);
   disk.truncate(last.path, size);
@@ -49,17 +49,19 @@ export function restoreOld(disk: Disk, records: number): MachineFact {
   return { type: 'OldDiskRestored', records: frames.length - kept };
 }
 
+/** Deletes all files. */
 export function lose(disk: Disk): MachineFact {
   for (const { path } of disk.image().files) disk.remove(path);
   disk.sync();
   return { type: 'DiskLost' };
 }
 
+/** Replaces all files with the given ones. */
 export function load(disk: Disk, files: readonly PortableFile[]): MachineFact {
   return { type: 'DiskLoaded', files: files.length, bytes: replaceFiles(disk, files) };
 }
 
-function placeOf(disk: Disk, where: DamagePlace): Place | undefined {
+function rangeOf(disk: Disk, where: DamagePlace): ByteRange | undefined {
   if (where === 'snapshot') return newestSnapshot(disk);
   const frames = framesOf(disk);
   if (where === 'tail') return frames.at(-1);
@@ -68,7 +70,7 @@ function placeOf(disk: Disk, where: DamagePlace): Place | undefined {
   return where === 'length' && middle !== undefined ? { ...middle, bytes: LENGTH_BYTES } : middle;
 }
 
-function newestSnapshot(disk: Disk): Place | undefined {
+function newestSnapshot(disk: Disk): ByteRange | undefined {
   const name = disk.list(SNAPSHOTS).findLast((file) => file.endsWith('.snap'));
   const bytes = name === undefined ? 0 : (disk.read(`${SNAPSHOTS}/${name}`)?.size ?? 0);
   return bytes === 0 ? undefined : { path: `${SNAPSHOTS}/${name}`, offset: 0, bytes };
@@ -78,7 +80,7 @@ function segmentPaths(disk: Disk): readonly string[] {
   return disk.list(SEGMENTS).flatMap((name) => (name.endsWith('.wal') ? [`${SEGMENTS}/${name}`] : []));
 }
 
-/** All records of the log, in order, up to the first place where there is none. */
+/** Returns the WAL's records in order. Each segment is read up to its first empty or incomplete record. */
 function framesOf(disk: Disk): readonly Frame[] {
   return segmentPaths(disk).flatMap((path) => framesIn(disk, path));
 }

@@ -1,10 +1,10 @@
-/** Why a machine stops, as data. */
+/** Builds the descriptions of why a node has stopped. */
 import type { DiskFailure, WalFailure } from '#wal';
 import type { NodeFailure } from './protocol.ts';
 
 const RECORD_TYPES = { 1: 'metadata', 2: 'entry', 3: 'state', 4: 'crc', 5: 'snapshot', 6: 'batch' } as const;
 
-/** The log cannot be read back, or cannot be begun. */
+/** Describes a WAL that cannot be read or created. */
 export function logFailure({ kind, text, record, type, file, offset }: WalFailure): NodeFailure {
   return {
     code: 'log-damaged',
@@ -17,7 +17,7 @@ export function logFailure({ kind, text, record, type, file, offset }: WalFailur
   };
 }
 
-/** The disk has refused. */
+/** Describes a full disk or a failed fsync. */
 export function diskFailure(failure: DiskFailure): NodeFailure {
   return { code: failure === 'full' ? 'disk-full' : 'flush-failed' };
 }

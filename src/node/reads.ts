@@ -1,6 +1,6 @@
 /**
- * Reads under way at one member: asked, confirmed by the leader (ReadIndex), and answered once the state machine has come that far, so that
- * each sees all that was written before it was asked (thesis 6.4).
+ * The pending reads of one node. The leader confirms each read with ReadIndex, and the node answers once it has applied that index. A read
+ * thus sees every write that completed before it was requested (thesis 6.4).
  */
 
 import type { ConfState, Index, Message, NodeId, ReadState } from '#raft';
@@ -8,7 +8,7 @@ import type { ReadView } from './protocol.ts';
 import type { ProcessParts } from './ready/parts.ts';
 
 interface AppliedState {
-  /** Last entry given to the state machine. */
+  /** The index of the last applied entry. */
   readonly applied: Index;
   readonly conf: ConfState;
 }
@@ -16,18 +16,18 @@ interface AppliedState {
 interface PendingRead {
   readonly call: number;
   readonly key: string;
-  /** As in ClientRequest. */
+  /** The version of the region's key range that the client knows, if regions have epochs. */
   readonly version: number | undefined;
 }
 
 export class Reads {
   private readonly member: ProcessParts;
   readonly #state: AppliedState;
-  /** Not confirmed yet, by call number. */
+  /** The reads that the leader has not confirmed yet, by call number. */
   private readonly asked = new Map<number, PendingRead>();
-  /** Confirmed, and waiting for the state machine to catch up. */
+  /** The confirmed reads that wait for the state machine to catch up. */
   private confirmed: { readonly index: Index; readonly read: PendingRead }[] = [];
-  /** What others have forwarded to the only voter before it could answer. */
+  /** Forwarded reads that a sole voter holds back until it has applied an entry of its own term. */
   private readonly early: Message[] = [];
 
   constructor(member: ProcessParts, state: AppliedState) {
@@ -35,7 +35,7 @@ export class Reads {
     this.#state = state;
   }
 
-  /** False when there is nobody to ask. */
+  /** Starts a read. Returns false if the node knows no leader that could confirm it. */
   ask(call: number, key: string, version?: number): boolean {
     const { raw } = this.member;
     if (raw.lead === 0 || this.isStranger()) return false;
@@ -44,7 +44,7 @@ export class Reads {
     return true;
   }
 
-  /** A read that another member forwards to this one. */
+  /** Handles a read that another node has forwarded to this one. */
   forwarded(message: Message): void {
     if (!this.isAlone()) this.member.raw.step(message);
     else if (this.isEarlyAlone()) this.early.push(message);
@@ -62,8 +62,11 @@ export class Reads {
   }
 
   /**
-   * The only voter confirms its reads itself, at once, though after a restart it may know less to be committed than it had answered before. So its reads wait
-   * until something of its own term is applied, and see all that is; those that others pass on to it too. (etcd's state machine outlives a restart; ours is made again from the log.)
+   * Answers the confirmed reads whose index has been applied.
+   *
+   * A sole voter confirms reads at once, but after a restart its commit index may be lower than one that it has already reported. Its
+   * reads, including forwarded ones, therefore wait until it has applied an entry of its own term, and then see everything that is applied.
+   * etcd's state machine survives a restart, whereas ours is rebuilt from the log.
    */
   serve(): void {
     if (this.isEarlyAlone()) return;
@@ -86,7 +89,7 @@ export class Reads {
     this.confirmed = this.confirmed.filter(({ index }) => index > applied);
   }
 
-  /** Returns the reads that wait at this member; undefined if there is none. */
+  /** Returns the reads that wait at this node, or undefined if there are none. */
   waiting(): readonly ReadView[] | undefined {
     const inCore = this.member.raw.pendingReads();
     if (inCore.length + this.confirmed.length + this.early.length === 0) return undefined;
@@ -100,17 +103,22 @@ export class Reads {
     ];
   }
 
+  /** Returns whether this node leads a configuration with a single voter. */
   private isAlone(): boolean {
     const { raw } = this.member;
     const { conf } = this.#state;
     return raw.state === 'StateLeader' && conf.voters.length === 1 && conf.votersOutgoing.length === 0;
   }
 
-  /** A removed leader that stays (stepDownOnRemoval is off) takes the only voter's right to answer alone for its own: it gets no reads. */
+  /**
+   * Returns whether this node is a removed leader that stays (stepDownOnRemoval is off) while one voter remains. The core would confirm its
+   * reads without asking that voter, so it must take none.
+   */
   private isStranger(): boolean {
     return this.isAlone() && this.#state.conf.voters[0] !== this.member.config.id;
   }
 
+  /** Returns whether this node leads a single voter, and has not yet applied an entry of its own term. */
   private isEarlyAlone(): boolean {
     const { storage, raw } = this.member;
     return this.isAlone() && storage.term(this.#state.applied) !== raw.term;
@@ -127,7 +135,7 @@ function viewOf({ entries }: Message, index: Index | undefined, confirmedBy: rea
   };
 }
 
-/** A read's context: its call number, little-endian. */
+/** Encodes a call number as a read's context, in four little-endian bytes. */
 function contextOf(call: number): Uint8Array {
   const bytes = new Uint8Array(4);
   new DataView(bytes.buffer).setUint32(0, call, true);

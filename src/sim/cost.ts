@@ -1,16 +1,16 @@
-/** What a run costs, by count and not by the clock: so a limit is reached at the same frame on every machine. */
+/** Measures the cost of a run by counting rather than timing, so that every computer reaches a limit at the same frame. */
 import { LIMITS } from './setup.ts';
 
-/** Bytes of what frames keep, as engines store it, rounded up. */
+/** The estimated memory of each kind of object in a frame, in bytes and rounded up. */
 export const BYTES = { reference: 8, flight: 120, flightList: 800, link: 120, entry: 100, pair: 40 } as const;
 
 /** The limits that end a run: the number of its events, the memory of its frames, and the number of messages in flight. */
 export type RunLimit = 'limit-frames' | 'limit-kept' | 'limit-flights';
 
 export class Cost {
-  /** Messages in flight that were looked at or changed, and links. */
+  /** The number of times that a message in flight or a link was read or changed. */
   touched = 0;
-  /** Bytes that some frame keeps and the frame before it did not have. */
+  /** The estimated bytes of all frames. An object that several frames share counts once. */
   kept = 0;
   /** The most messages that one Raft group has had in flight at once. */
   mostFlights = 0;

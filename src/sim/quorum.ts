@@ -1,16 +1,16 @@
-/** Who counts for a decision, in each half of a configuration: a decision needs a majority of every half. */
+/** Counts voters towards a quorum. A joint configuration has two halves, and a decision needs a majority of each. */
 import type { BreakId, ConfState, Index, NodeId } from '#raft';
 import { brokenRules, RULES } from '#raft';
 import type { NodeView } from './frame.ts';
 
 export interface Half {
   readonly voters: readonly NodeId[];
-  /** Voters of this half that count, ascending. */
+  /** The voters of this half that meet the condition, in ascending order. */
   readonly have: readonly NodeId[];
   readonly needed: number;
 }
 
-/** One half; two in a joint configuration, the incoming one first. */
+/** Counts the voters for which `counts` is true. Returns one half, or two for a joint configuration, with the incoming one first. */
 export function halvesOf(conf: ConfState, counts: (id: NodeId) => boolean): readonly Half[] {
   const half = (voters: readonly NodeId[]): Half => ({
     voters,
@@ -21,7 +21,7 @@ export function halvesOf(conf: ConfState, counts: (id: NodeId) => boolean): read
   return RULES.needsOutgoing(conf.votersOutgoing.length) ? [incoming, half(conf.votersOutgoing)] : [incoming];
 }
 
-/** The votes that the nodes themselves take for a quorum, given their broken rules. */
+/** Returns the quorum size that the nodes themselves use, given their broken rules. */
 export function quorumSizeWith(broken: readonly BreakId[], voters: number): number {
   return brokenRules(broken).quorumSize(voters);
 }
@@ -34,13 +34,13 @@ export function hasMajority(conf: ConfState, counts: (id: NodeId) => boolean): b
   return decides(halvesOf(conf, counts));
 }
 
-/** The voters whom the leader knows to have its log up to `index` on disk. */
+/** Counts the voters that the leader knows to have stored its log up to `index`. */
 export function storedOn(leader: NodeView, index: Index): readonly Half[] {
   const matches = matchesOf(leader);
   return halvesOf(leader.conf, (id) => (matches.get(id) ?? 0) >= index);
 }
 
-/** The highest index that a majority has acknowledged, by counting alone; whether it may be committed is another rule. */
+/** Returns the highest index that a majority has acknowledged. The rule about an entry's term may still forbid committing it. */
 export function quorumIndex(leader: NodeView): Index {
   const matches = matchesOf(leader);
   const reached = (voters: readonly NodeId[]): Index => {

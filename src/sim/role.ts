@@ -1,4 +1,4 @@
-/** Finding a node in a frame, and what people see it as. */
+/** Finds nodes in a frame, and gives the role that is shown for each. */
 
 import type { NodeId } from '#raft';
 import { assertNever } from '#raft';
@@ -7,7 +7,10 @@ import type { Frame, NodeView } from './frame.ts';
 export const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader', 'learner', 'off', 'down', 'stopped'] as const;
 export type Role = (typeof ROLES)[number];
 
-/** Its health first, then its part in the cluster. (Frozen is beside that: a frozen leader is a leader.) */
+/**
+ * Returns the node's Raft role if it is running, and otherwise its health. `off` means that it never started or that its replica was
+ * removed. A paused node keeps its role.
+ */
 export function roleOf(node: NodeView): Role {
   if (node.health !== 'up') return node.incarnation === 0 || node.member?.isGone ? 'off' : node.health;
   switch (node.state) {
@@ -28,7 +31,7 @@ export function nodeOf(nodes: readonly NodeView[] | undefined, id: NodeId): Node
   return nodes?.[id - 1];
 }
 
-/** The leader that counts: up, and of the highest term; a leader of an older term does not know yet that it was replaced. */
+/** Returns the running leader with the highest term. A leader of an older term has been replaced, but does not know it yet. */
 export function leaderOf({ nodes }: Pick<Frame, 'nodes'>): NodeView | undefined {
   return nodes.reduce<NodeView | undefined>((best, node) => {
     if (node.health !== 'up' || node.state !== 'StateLeader') return best;

@@ -9,7 +9,7 @@ import type { DiskClock } from './loop/machine.ts';
 import type { Finding } from './monitors/monitor.ts';
 import type { Pipes } from './variants/region-network.ts';
 
-/** One thing that is due. `input` is for the machine `node`; without one, nobody is asked. */
+/** An event to process. `input` goes to the node `node`, and is undefined if the event needs no work from a node. */
 export interface SimEvent {
   readonly time: VirtualTime;
   readonly node: NodeId;
@@ -17,30 +17,30 @@ export interface SimEvent {
   readonly event: FrameEvent;
 }
 
-/** What is about to happen, if nobody intervenes. */
+/** The next event, unless a command comes first. */
 export interface Upcoming {
-  /** Where there are many. */
+  /** The event's region, in a Multi-Raft run. */
   readonly region?: number;
   readonly type: FrameEvent['type'];
   readonly node: NodeId;
   readonly time: VirtualTime;
 }
 
-/** What one group shares with the others on the same machines: the count of frames, disks and pipes. */
+/** What a region shares with the other regions on the same nodes: the frame numbers, the disks and the connections. */
 export interface SharedResources {
-  /** Number of the newest frame of the whole run. */
+  /** Returns the number of the newest frame of the whole run. */
   head(): FrameNumber;
   disk(node: NodeId): DiskClock | undefined;
-  /** It comes to life where a split is applied, not at the beginning. */
+  /** Whether a split created the region. Each replica then starts when its node applies the split, and not when the run begins. */
   readonly isUnborn?: boolean;
-  /** Where members come and go. */
+  /** Says whether a message creates a replica on a node that has none. It is set only where replicas can be added and removed. */
   readonly begins?: CreatesReplica | undefined;
-  /** What is wrong between groups with one member after an event. */
+  /** Checks the properties that span several regions, given one replica's views before and after an event. */
   readonly watch?: ((before: NodeView | undefined, after: NodeView) => readonly Finding[]) | undefined;
   readonly pipes: Pipes;
 }
 
-/** What a run asks: of one group, or of many on the same machines. */
+/** The operations that a run needs from a simulation, whether of one Raft group or of many regions. */
 export interface World {
   readonly origin: Frame;
   readonly cost: Readonly<Cost>;
@@ -52,10 +52,10 @@ export interface World {
 }
 
 export interface SimulationOptions {
-  /** For tests: every tick is an event, as on a real machine. Must change nothing but the number of frames. */
+  /** For tests: makes every tick an event, as on a real machine. This must change nothing but the number of frames. */
   readonly eagerTicks?: boolean;
-  /** For tests: the groups of a run share machines, and neither disks nor connections. */
+  /** For tests: the regions share nodes, but neither disks nor connections. */
   readonly apart?: boolean;
-  /** For measuring: false: no property is watched. */
+  /** For benchmarks: false turns off the monitors. */
   readonly watched?: boolean;
 }

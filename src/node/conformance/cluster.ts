@@ -1,8 +1,10 @@
 /**
- * The cluster that the interaction transcripts drive: cores, their storage and state machines, and one queue of messages.
+ * The cluster that the interaction transcripts drive: Raft cores with their storage and state machines, and one message queue.
  *
- * It equals etcd's test environment, quirks included: a node that receives a snapshot does not push it onto its history, and
- * a Ready with both a snapshot and entries is refused. Neither is how a real node behaves.
+ * It matches etcd's test environment, including two quirks that a real node does not have: a received snapshot is not added to the node's
+ * history, and a Ready with both a snapshot and entries is refused.
+ *
+ * A method that returns `string | undefined` returns an error message if it fails.
  */
 import { concatBytes } from '#common';
 import type { Config, ConfState, Entry, HardState, Index, Message, MessageType, NodeId, RaftState, Ready, Snapshot, Storage } from '#raft';
@@ -23,10 +25,10 @@ import {
 } from '#raft';
 import type { TranscriptOutput } from './output.ts';
 
-/** What may differ from node to node. */
+/** The settings that a transcript can choose for each node. */
 export type NodeOptions = Partial<Omit<Config, 'id' | 'storage' | 'applied' | 'random' | 'report'>>;
 
-/** etcd's defaults for scripts: MaxInflightMsgs is the largest int32. */
+/** The defaults of etcd's test environment, in which MaxInflightMsgs is the largest int32. */
 const BASE = { electionTick: 3, heartbeatTick: 1, maxSizePerMsg: Number.MAX_SAFE_INTEGER, maxInflightMsgs: 2_147_483_647 };
 
 interface TranscriptNode {
@@ -35,7 +37,7 @@ interface TranscriptNode {
   readonly storage: MemoryStorage;
   appendWork: Message[];
   applyWork: Message[];
-  /** The state machine after every applied entry, oldest first. */
+  /** A snapshot of the state machine after each applied entry, oldest first. */
   history: Snapshot[];
 }
 
@@ -71,7 +73,7 @@ export class TranscriptCluster {
     return this.node(id).config.heartbeatTick;
   }
 
-  /** Adds a node that starts from `snapshot`, unless that is undefined. Gives an error text. */
+  /** Adds a node that starts from `snapshot`, or from empty storage. */
   addNode(options: NodeOptions, snapshot: Snapshot | undefined): string | undefined {
     const storage = new MemoryStorage();
     if (snapshot !== undefined) storage.applySnapshot(snapshot);
@@ -90,7 +92,7 @@ export class TranscriptCluster {
     return undefined;
   }
 
-  /** Crashes a node and starts it again: what was not written is lost, and what was applied is applied again. */
+  /** Crashes a node and restarts it. Unwritten work is lost, and committed entries are applied again. */
   restart(id: NodeId): void {
     const node = this.node(id);
     node.appendWork = [];
@@ -132,7 +134,7 @@ export class TranscriptCluster {
     return this.node(id).applyWork.length > 0;
   }
 
-  /** Does one piece of the append thread's work. */
+  /** Processes the next message of the append thread. */
   processAppend(id: NodeId): string | undefined {
     const node = this.node(id);
     const work = node.appendWork.shift();
@@ -161,11 +163,11 @@ export class TranscriptCluster {
     return undefined;
   }
 
-  /** Takes the queued messages to each recipient, in order, and delivers or drops them. Gives how many. */
+  /** Delivers or drops each recipient's queued messages in order, and returns their number. */
   deliver(recipients: readonly Recipient[], type: MessageType | undefined): number {
     let count = 0;
     for (const { id, drop } of recipients) {
-      const taken = this.queue.filter((m) => isDue(m, id, drop, type));
+      const taken = this.queue.filter((m) => isSelected(m, id, drop, type));
       this.queue = this.queue.filter((m) => !taken.includes(m));
       for (const m of taken) {
         this.output.printLine(`${drop ? 'dropped: ' : ''}${describeMessage(m)}`);
@@ -177,18 +179,18 @@ export class TranscriptCluster {
     return count;
   }
 
-  /** What is on its way to a node will arrive once more, after all that is queued now. */
+  /** Appends a copy of each network message for the node to the queue. */
   duplicate(id: NodeId): void {
     this.queue.push(...this.queue.filter((m) => isFromNetwork(m, id)));
   }
 
-  /** What is on its way to a node will arrive in the opposite order, in the same places of the queue. */
+  /** Reverses the order of the network messages for the node. Other messages keep their places in the queue. */
   reverse(id: NodeId): void {
     const reversed = this.queue.filter((m) => isFromNetwork(m, id));
     this.queue = this.queue.map((m) => (isFromNetwork(m, id) ? (reversed.pop() as Message) : m));
   }
 
-  /** Queues a snapshot of what `from` has applied, past its core. */
+  /** Queues a snapshot of the state that `from` has applied, without involving its Raft core. */
   sendSnapshot(from: NodeId, to: NodeId): void {
     const node = this.node(from);
     const m = message('MsgSnap', { from, to, term: node.raw.term, snapshot: latest(node.history) });
@@ -283,8 +285,8 @@ function isThread(id: NodeId): boolean {
   return id === APPEND_THREAD || id === APPLY_THREAD;
 }
 
-/** What a node says to itself, or its storage to it, cannot be lost on the way. */
-function isDue(m: Message, id: NodeId, drop: boolean, type: MessageType | undefined): boolean {
+/** Returns whether a directive selects the message. Messages from the node itself or from its storage threads cannot be dropped. */
+function isSelected(m: Message, id: NodeId, drop: boolean, type: MessageType | undefined): boolean {
   if (m.to !== id || (type !== undefined && m.type !== type)) return false;
   return !drop || isFromNetwork(m, id);
 }
@@ -301,7 +303,7 @@ function emptySnapshot(): Snapshot {
   return new MemoryStorage().snapshot() as Snapshot;
 }
 
-/** The storage, but with snapshots of the state machine instead of its own. */
+/** Wraps the storage so that `snapshot` returns the latest state of the state machine. */
 function withHistory(storage: MemoryStorage, history: () => readonly Snapshot[]): Storage {
   return {
     initialState: () => storage.initialState(),

@@ -1,4 +1,4 @@
-/** The commands of the interaction transcripts, read from their directives. */
+/** Parses and runs the commands of the interaction transcripts. */
 import type {
   ConfChangeSingle,
   ConfChangeTransition,
@@ -14,7 +14,7 @@ import { describeError, LOG_LEVELS, MESSAGE_TYPES, panic } from '#raft';
 import type { NodeOptions, Recipient, TranscriptCluster } from './cluster.ts';
 import type { Argument, Directive } from './file.ts';
 
-/** Gives an error text, if there is one. */
+/** Runs a directive, and returns an error message if it fails. */
 type Command = (cluster: TranscriptCluster, directive: Directive) => string | undefined;
 
 const CHANGES: ReadonlyMap<string, ConfChangeType> = new Map([
@@ -59,7 +59,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['transfer-leadership', transferLeadership],
 ]);
 
-/** What the directive answers. Panics where the reference would end the whole test run. */
+/** Runs a directive and returns its output. It panics where etcd's test environment would abort the test. */
 export function answerInteraction(cluster: TranscriptCluster, directive: Directive): string {
   const { output } = cluster;
   output.clear();
@@ -76,7 +76,7 @@ function onNode(act: (cluster: TranscriptCluster, id: NodeId) => void): Command 
   };
 }
 
-/** For each node that the directive names; with a heading if there are several. */
+/** Makes a command that runs for each node of a directive, and prints a heading for each if there are several. */
 function onEach(heading: string, act: (cluster: TranscriptCluster, id: NodeId) => string | undefined): Command {
   return (cluster, directive) => {
     const ids = nodesOf(directive);
@@ -100,17 +100,20 @@ function errorOf(result: StepResult): string | undefined {
 function addNodes(cluster: TranscriptCluster, directive: Directive): string | undefined {
   const count = nodeOf(directive);
   const options: Record<string, unknown> = {};
-  const founding = { voters: [] as NodeId[], learners: [] as NodeId[], index: 0 };
+  const bootstrap = { voters: [] as NodeId[], learners: [] as NodeId[], index: 0 };
   for (const argument of directive.args.slice(1)) {
-    const error = readNodeOption(argument, options, founding);
+    const error = readNodeOption(argument, options, bootstrap);
     if (error !== undefined) return error;
   }
-  const { voters, learners, index } = founding;
-  const bare = voters.length === 0 && learners.length === 0 && index === 0;
-  if (!bare && index <= 1) return 'index must be specified as > 1 due to bootstrap';
+  const { voters, learners, index } = bootstrap;
+  const isEmpty = voters.length === 0 && learners.length === 0 && index === 0;
+  if (!isEmpty && index <= 1) return 'index must be specified as > 1 due to bootstrap';
   const confState: ConfState = { voters, learners, votersOutgoing: [], learnersNext: [], autoLeave: false };
   for (let i = 0; i < count; i++) {
-    const error = cluster.addNode(options as NodeOptions, bare ? undefined : { data: undefined, metadata: { confState, index, term: 1 } });
+    const error = cluster.addNode(
+      options as NodeOptions,
+      isEmpty ? undefined : { data: undefined, metadata: { confState, index, term: 1 } },
+    );
     if (error !== undefined) return error;
   }
   return undefined;
@@ -135,16 +138,16 @@ const SIZES: ReadonlyMap<string, keyof NodeOptions> = new Map([
 function readNodeOption(
   argument: Argument,
   options: Record<string, unknown>,
-  founding: { voters: NodeId[]; learners: NodeId[]; index: Index },
+  bootstrap: { voters: NodeId[]; learners: NodeId[]; index: Index },
 ): string | undefined {
   const { key, values } = argument;
   const onOff = SWITCHES.get(key);
   const size = SIZES.get(key);
   if (onOff !== undefined) options[onOff] = toBoolean(oneValue(argument));
   else if (size !== undefined) options[size] = toNumber(oneValue(argument));
-  else if (key === 'voters') founding.voters.push(...values.map(toNumber));
-  else if (key === 'learners') founding.learners.push(...values.map(toNumber));
-  else if (key === 'index') founding.index = toNumber(oneValue(argument));
+  else if (key === 'voters') bootstrap.voters.push(...values.map(toNumber));
+  else if (key === 'learners') bootstrap.learners.push(...values.map(toNumber));
+  else if (key === 'index') bootstrap.index = toNumber(oneValue(argument));
   else if (key === 'read-only') return readReadOnly(oneValue(argument), options);
   else panic(`add-nodes knows no ${key}`);
   return undefined;
@@ -197,7 +200,7 @@ function proposeConfChange(cluster: TranscriptCluster, directive: Directive): st
   return errorOf(cluster.raw(nodeOf(directive)).proposeConfChange({ transition, changes: parsed, context: undefined }, v1));
 }
 
-/** Operations such as `v1 l2 r3`, or an error text. */
+/** Parses operations such as `v1 l2 r3`, or returns an error message. */
 export function parseChanges(input: string): ConfChangeSingle[] | string {
   const changes: ConfChangeSingle[] = [];
   for (const token of input.split(' ').filter((word) => word !== '')) {
@@ -269,19 +272,19 @@ function stabilizeAll(cluster: TranscriptCluster, ids: readonly NodeId[]): strin
     }
     for (const id of ids.filter((each) => cluster.hasAppendWork(each))) {
       done = false;
-      const error = workOff(cluster, id, 'processing append thread', cluster.hasAppendWork, cluster.processAppend);
+      const error = drainThread(cluster, id, 'processing append thread', cluster.hasAppendWork, cluster.processAppend);
       if (error !== undefined) return error;
     }
     for (const id of ids.filter((each) => cluster.hasApplyWork(each))) {
       done = false;
-      workOff(cluster, id, 'processing apply thread', cluster.hasApplyWork, cluster.processApply);
+      drainThread(cluster, id, 'processing apply thread', cluster.hasApplyWork, cluster.processApply);
     }
   }
   return undefined;
 }
 
-/** All of a thread's work under one heading. */
-function workOff(
+/** Processes all pending work of a storage thread under one heading. */
+function drainThread(
   cluster: TranscriptCluster,
   id: NodeId,
   heading: string,
@@ -304,7 +307,7 @@ function numberAt(directive: Directive, place: number): number {
   return toNumber(directive.args[place]?.key ?? panic(`${directive.command} lacks an argument`));
 }
 
-/** The positional arguments, all node ids. */
+/** Returns the positional arguments as node IDs. */
 function nodesOf(directive: Directive): NodeId[] {
   return directive.args.filter((argument) => argument.values.length === 0).map((argument) => toNumber(argument.key));
 }
@@ -323,7 +326,7 @@ export function toNumber(text: string): number {
   return /^\d+$/.test(text) ? Number(text) : panic(`not a number: ${text}`);
 }
 
-/** The spellings that Go takes for a truth value. */
+/** Parses a boolean in the spellings that Go accepts. */
 export function toBoolean(text: string): boolean {
   if (['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)) return true;
   return ['0', 'f', 'F', 'FALSE', 'false', 'False'].includes(text) ? false : panic(`neither true nor false: ${text}`);

@@ -10,7 +10,7 @@ import { panic } from '#raft';
 
 export interface Argument {
   readonly key: string;
-  /** None: the argument is positional. */
+  /** The values, which are empty for a positional argument. */
   readonly values: readonly string[];
 }
 
@@ -19,21 +19,21 @@ export interface Directive {
   readonly args: readonly Argument[];
   readonly input: string;
   readonly expected: string;
-  /** Line number of the command, from 1. */
+  /** The line number of the command, starting at 1. */
   readonly line: number;
-  /** All lines since the directive before, up to and including the rule. */
+  /** The source lines after the previous directive, up to and including the `----` separator. */
   readonly source: readonly string[];
 }
 
 export interface TranscriptFile {
   readonly directives: readonly Directive[];
-  /** Lines after the last directive. */
+  /** The lines after the last directive. */
   readonly rest: readonly string[];
 }
 
-const RULE = '----';
+const SEPARATOR = '----';
 
-/** Panics at a file that is not in the format. */
+/** Parses a transcript, and panics if it is malformed. */
 export function parseTranscript(text: string): TranscriptFile {
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
@@ -45,10 +45,10 @@ export function parseTranscript(text: string): TranscriptFile {
       at = head.next;
       continue;
     }
-    const rule = lines.indexOf(RULE, head.next);
-    const inputEnd = rule < 0 ? lines.length : rule;
-    const expected = rule < 0 ? { text: '', next: lines.length } : readExpected(lines, rule + 1);
-    const source = [...lines.slice(start, inputEnd), RULE];
+    const separatorLine = lines.indexOf(SEPARATOR, head.next);
+    const inputEnd = separatorLine < 0 ? lines.length : separatorLine;
+    const expected = separatorLine < 0 ? { text: '', next: lines.length } : readExpected(lines, separatorLine + 1);
+    const source = [...lines.slice(start, inputEnd), SEPARATOR];
     const input = lines.slice(head.next, inputEnd).join('\n').trim();
     directives.push({ ...parseHead(head.text), input, expected: expected.text, line: at + 1, source });
     at = expected.next;
@@ -59,11 +59,11 @@ export function parseTranscript(text: string): TranscriptFile {
 
 interface Part {
   readonly text: string;
-  /** The first line after it. */
+  /** The index of the first line after this part. */
   readonly next: number;
 }
 
-/** The directive that starts at this line, joined over continued lines; empty for a blank line or a comment. */
+/** Reads the command at line `at`, and joins its continuation lines. The text is empty for a blank line or a comment. */
 function readHead(lines: readonly string[], at: number): Part {
   let text = (lines[at] as string).trim();
   let next = at + 1;
@@ -76,15 +76,15 @@ function readHead(lines: readonly string[], at: number): Part {
 }
 
 function readExpected(lines: readonly string[], from: number): Part {
-  if (lines[from] === RULE) return readDoubleRuled(lines, from + 1);
+  if (lines[from] === SEPARATOR) return readDoubleSeparated(lines, from + 1);
   let next = from;
   while (next < lines.length && (lines[next] as string).trim() !== '') next++;
   return { text: joined(lines.slice(from, next)), next: next + 1 };
 }
 
-function readDoubleRuled(lines: readonly string[], from: number): Part {
+function readDoubleSeparated(lines: readonly string[], from: number): Part {
   for (let end = from; end + 1 < lines.length; end++) {
-    if (lines[end] !== RULE || lines[end + 1] !== RULE) continue;
+    if (lines[end] !== SEPARATOR || lines[end + 1] !== SEPARATOR) continue;
     if ((lines[end + 2] ?? '').trim() !== '') panic(`line ${end + 3}: a blank line must follow the double rule`);
     return { text: joined(lines.slice(from, end)), next: end + 3 };
   }
@@ -95,7 +95,7 @@ function joined(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** The file with other answers, as the reference's -rewrite prints it. */
+/** Returns the file with `answers` in place of the expected outputs, as datadriven's `-rewrite` flag writes it. */
 export function rewriteTranscript(file: TranscriptFile, answers: readonly string[]): string {
   const blocks = file.directives.map((directive, i) => {
     const answer = answers[i] ?? directive.expected;
@@ -103,7 +103,7 @@ export function rewriteTranscript(file: TranscriptFile, answers: readonly string
       .split('\n')
       .slice(0, -1)
       .some((line) => line.trim() === '');
-    const body = needsDouble ? `${RULE}\n${answer}${RULE}\n${RULE}\n` : answer;
+    const body = needsDouble ? `${SEPARATOR}\n${answer}${SEPARATOR}\n${SEPARATOR}\n` : answer;
     return `${joined(directive.source)}${body}\n`;
   });
   const text = blocks.join('') + joined(file.rest);
@@ -136,7 +136,7 @@ function readValue(text: string, at: number): Value {
   return { values: [text.slice(at, end)], next: end };
 }
 
-/** Values between parentheses, separated by commas; inner parentheses belong to a value. */
+/** Reads comma-separated values up to the closing parenthesis. Nested parentheses are part of a value. */
 function readList(text: string, from: number): Value {
   const values: string[] = [];
   let depth = 1;
@@ -160,7 +160,7 @@ function skipSpaces(text: string, from: number): number {
   return at;
 }
 
-/** Where the first of these characters stands; the end if none does. */
+/** Returns the index of the first of these characters, or the text's length if there is none. */
 function indexOfAny(text: string, characters: string, from: number): number {
   let at = from;
   while (at < text.length && !characters.includes(text[at] as string)) at++;

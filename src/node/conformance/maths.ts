@@ -1,4 +1,4 @@
-/** The transcripts of pure functions: how configurations change, and what quorums agree on. */
+/** Runs the transcripts that test configuration changes and quorum calculations without a cluster. */
 import type { Ballot, ConfChangeResult, NodeId } from '#raft';
 import {
   describeConfig,
@@ -16,7 +16,7 @@ import {
 import { parseChanges, toBoolean, toNumber } from './commands.ts';
 import type { Directive } from './file.ts';
 
-/** Changes one configuration, command after command. */
+/** Returns a function that applies successive directives to one configuration, and describes each result. */
 export function confChangeAnswerer(): (directive: Directive) => string {
   const tracker = new Tracker(RULES, 10, NO_LIMIT);
   let lastIndex = 0;
@@ -51,7 +51,7 @@ function adoptAndDescribe(tracker: Tracker, changed: ConfChangeResult, lastIndex
   return `${describeConfig(changed.config)}\n${describeProgressMap(tracker.statuses())}`;
 }
 
-/** Stateless: two majorities (the second may be missing) and what is known of each voter. */
+/** Answers a quorum directive, which gives one or two sets of voters, and an index or a vote for each voter. */
 export function answerQuorum(directive: Directive): string {
   const incoming = idsOf(directive, 'cfg') ?? [];
   const outgoing = idsOf(directive, 'cfgj') ?? [];
@@ -67,7 +67,7 @@ function idsOf(directive: Directive, key: string): NodeId[] | undefined {
   return values.length === 1 && (values[0] === 'zero' || values[0] === '') ? [] : values.map(toNumber);
 }
 
-/** One value for each voter in the order they are named; `_` is no value. */
+/** Pairs the values of the argument `key` with the voters, in order. `_` means that a voter has no value. */
 function assign(directive: Directive, key: string, voters: readonly NodeId[]): Map<NodeId, string> {
   const values = (directive.args.find((argument) => argument.key === key)?.values ?? []).filter((value) => value !== '');
   if (values.length !== voters.length) panic(`${directive.command}: ${voters.length} voters, ${values.length} values`);
@@ -86,7 +86,7 @@ function committed(incoming: readonly NodeId[], outgoing: readonly NodeId[], val
   return `${describeIndexes(all, indexes)}${index === NO_LIMIT ? '∞' : index}\n`;
 }
 
-/** A small chart: the further a voter is ahead of the others, the longer its bar. */
+/** Draws a text chart in which a voter's bar has one `x` for each voter with a lower index. */
 function describeIndexes(ids: readonly NodeId[], indexes: ReadonlyMap<NodeId, number>): string {
   if (ids.length === 0) return '<empty majority quorum>';
   const width = ids.length;

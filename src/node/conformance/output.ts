@@ -1,9 +1,9 @@
-/** What a transcript's commands print: log lines by level, everything else unless all is quiet. */
+/** Collects the output of a transcript's commands. Log lines are filtered by level, and the level NONE suppresses all output. */
 import type { Fact, LogLevel } from '#raft';
 import { describeFact, LOG_LEVELS } from '#raft';
 
 export class TranscriptOutput {
-  /** Stays from one command to the next. */
+  /** The log level, which persists from one command to the next. */
   level: LogLevel = 'DEBUG';
   private text = '';
 
@@ -33,7 +33,7 @@ export class TranscriptOutput {
     if (LOG_LEVELS.indexOf(level) >= LOG_LEVELS.indexOf(this.level)) this.printLine(`${level} ${text}`);
   };
 
-  /** Moves all that `section` prints two spaces to the right. */
+  /** Indents everything that `section` prints by two spaces. */
   indent<T>(section: () => T): T {
     const before = this.text;
     this.text = '';

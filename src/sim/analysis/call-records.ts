@@ -1,6 +1,6 @@
 /**
- * Every call of a run from asking to answer, gathered frame by frame: a frame carries only the last CALLS_SHOWN of them. O(1) for a frame in
- * which no call has changed.
+ * Collects every client call of a run, because a frame holds only the most recent ones. A frame in which no call has changed costs only a
+ * look at its facts.
  */
 
 import type { Index, NodeId } from '#raft';
@@ -10,15 +10,15 @@ import { GIVEN_CALLS } from '../given.ts';
 import { nodeOf } from '../role.ts';
 
 export interface CallRecord {
-  /** As it was last seen. */
+  /** The call as the last frame that held it showed it. */
   readonly call: ClientCall;
-  /** Who asked: clients are called by the node that they ask first. */
+  /** The client, which is identified by the node that it asked first. */
   readonly client: NodeId;
-  /** The frame in which the answer came, or in which nobody waited for it any more. */
+  /** The frame in which the response arrived or the client gave up. */
   readonly endedIn: FrameNumber | undefined;
-  /** The first frame in which a machine has applied it. */
+  /** The first frame in which any node applied the request. */
   readonly appliedIn: FrameNumber | undefined;
-  /** Where it stands in the log: a write at its entry, a read behind what was applied when it was served. */
+  /** The call's position in the log: a write's own index, or the index that the node had applied when it served a read. */
   readonly index: Index | undefined;
 }
 
@@ -27,7 +27,7 @@ export class CallRecords {
   #shown: readonly ClientCall[] = [];
   #all: readonly CallRecord[] | undefined;
 
-  /** Frames in their order, from the first on. */
+  /** Records the calls of a frame. Frames must be passed in order, starting with the first. */
   note(frame: Frame): void {
     if (frame.calls !== this.#shown) this.#noteCalls(frame);
     for (const fact of frame.facts) {
@@ -38,7 +38,7 @@ export class CallRecords {
     }
   }
 
-  /** In the order asked; the same array until one of them changes. */
+  /** Returns the records in the order of their requests. The array remains the same object until a record changes. */
   all(): readonly CallRecord[] {
     this.#all ??= [...this.#records.values()].sort((a, b) => a.call.call - b.call.call);
     return this.#all;
@@ -76,7 +76,7 @@ function endOf({ status }: ClientCall, { number }: Frame): FrameNumber | undefin
   return status === 'pending' ? undefined : number;
 }
 
-/** What the machine of this frame has applied. */
+/** Returns the applied index of the node at which the frame's event happened. */
 function appliedIn({ event, nodes }: Frame): Index | undefined {
   return event.type === 'origin' ? undefined : nodeOf(nodes, event.node)?.applied;
 }

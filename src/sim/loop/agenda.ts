@@ -1,6 +1,6 @@
 /**
- * What is due, and what will come of it: an event, nothing (it is stale), or a wait at a machine that takes nothing now. Looking ahead changes
- * nothing that could ever be seen.
+ * Finds the next event in the queue. An item becomes an event, is dropped as stale, or passes because its node is down or paused. Peeking
+ * ahead has no visible effect on the run.
  */
 import type { Message } from '#raft';
 import type { MessageId, VirtualTime } from '../command.ts';
@@ -11,11 +11,14 @@ import type { EventQueue, QueueItem } from './event-queue.ts';
 import type { Machine } from './machine.ts';
 
 /**
- * `stale`: it will never be an event, whatever happens. `passes`: it comes to a machine that is down or paused, so nobody is asked;
- * a command before its time may still change that.
+ * The outcome of a queued item. A `stale` item can never become an event. An item `passes` without an event if its node cannot take it, as
+ * when it is down or paused, but an earlier command may still change that.
  */
 type Fate = 'event' | 'stale' | 'passes';
 
+/**
+ * Returns whether a node takes this message although it has no process, as when the message creates a replica or is for etcd's terminal.
+ */
 export type CreatesReplica = (machine: Machine, message: Message) => boolean;
 
 export class Agenda {
@@ -23,18 +26,17 @@ export class Agenda {
   private readonly network: Network;
   private readonly calls: Calls;
   private readonly machines: readonly Machine[];
-  /** A message that a machine takes though it has no process: one comes to be with it. */
   private readonly createsReplica: CreatesReplica | undefined;
 
-  constructor(queue: EventQueue, network: Network, calls: Calls, machines: readonly Machine[], begins?: CreatesReplica) {
+  constructor(queue: EventQueue, network: Network, calls: Calls, machines: readonly Machine[], createsReplica?: CreatesReplica) {
     this.queue = queue;
     this.network = network;
     this.calls = calls;
     this.machines = machines;
-    this.createsReplica = begins;
+    this.createsReplica = createsReplica;
   }
 
-  /** The next item that is an event, if no command comes in between. */
+  /** Returns the item that will be the next event, unless a command comes first. */
   peek(): QueueItem | undefined {
     const passing: QueueItem[] = [];
     let item = this.queue.peek();
@@ -49,21 +51,21 @@ export class Agenda {
     return item;
   }
 
-  /** Takes the next event; what is due before it passes. */
+  /** Removes and returns the next event's item, and lets the earlier items pass. */
   take(): QueueItem | undefined {
-    // With nothing real ahead all stays as it is: a command may still come in between.
+    // If no event lies ahead, let no item pass, because a command may still come before it.
     const next = this.peek();
     if (next === undefined) return undefined;
     for (;;) {
       const item = this.queue.pop() as QueueItem;
-      // Its fate is known: what passes before it cannot change it.
+      // The items that pass first cannot change the outcome of `next`.
       const fate = item === next ? 'event' : this.fateOf(item);
       if (fate === 'event') return item;
       if (fate === 'passes') this.pass(item);
     }
   }
 
-  /** What comes to a machine that is down or paused before a command has come there before it. */
+  /** Lets the items before `time` pass, so that a command at `time` comes after them. It stops at the first event. */
   passUntil(time: VirtualTime): void {
     for (let item = this.queue.peek(); item !== undefined && item.time < time; item = this.queue.peek()) {
       const fate = this.fateOf(item);
@@ -73,7 +75,7 @@ export class Agenda {
     }
   }
 
-  /** Queues the machine's timer if it is due before the one in the queue. */
+  /** Queues the node's timer, unless one is already queued for the same time or earlier. */
   queueTimer(machine: Machine): void {
     if (machine.wakeTick === 0 || machine.isTimerBlocked) return;
     const time = machine.timeOfTick(machine.wakeTick);
@@ -82,7 +84,7 @@ export class Agenda {
     this.queue.push(time, machine.id, { type: 'timer' });
   }
 
-  /** What waited while the machine was paused is due now. */
+  /** Resumes a paused node, and queues the items that waited for it. */
   resume(machine: Machine, time: VirtualTime): void {
     machine.resume(time);
     for (const item of machine.backlog) this.requeue(item, time);
@@ -90,7 +92,7 @@ export class Agenda {
     this.queueTimer(machine);
   }
 
-  /** The machine has no process any more: what waited for it is lost. */
+  /** Cleans up after a node's process has ended. The items that waited for it are lost. */
   stop(machine: Machine, time: VirtualTime): void {
     for (const { due } of machine.backlog) if (due.type === 'deliver') this.loseMessage(due.message, time);
     this.network.forget(machine.id, time);
@@ -100,7 +102,7 @@ export class Agenda {
   }
 
   private requeue(item: QueueItem, time: VirtualTime): void {
-    // A disk does its work in order: what waited comes before what is done just now.
+    // A disk completes its work in order, so an overdue item precedes one that is due now.
     if (item.due.type !== 'deliver') return this.queue.pushOverdue(time, item.node, item.due);
     const flight = this.network.find(item.due.message);
     if (flight?.status === 'waiting') this.network.schedule(flight, time, time);
@@ -110,7 +112,7 @@ export class Agenda {
     const { due } = item;
     if (due.type === 'callTimeout') return this.calls.isPending(due.call) ? 'event' : 'stale';
     const machine = this.machines[item.node - 1];
-    // A member that was added before its machine was: what is sent to it is lost.
+    // A node can be added to the configuration before it exists. Messages to it are lost.
     if (machine === undefined) return 'passes';
     const { view } = machine;
     if (due.type === 'timer') return !due.isChosen && this.isStaleTimer(machine, item) ? 'stale' : 'event';
@@ -124,7 +126,7 @@ export class Agenda {
       : 'passes';
   }
 
-  /** It is queued at a paused machine; without a process there, or without a machine, it is lost. */
+  /** Adds an item to a paused node's backlog. The item is lost if the node is down or does not exist. */
   private pass(item: QueueItem): void {
     const { due } = item;
     const machine = this.machines[item.node - 1];
@@ -143,7 +145,7 @@ export class Agenda {
     return flight === undefined || flight.status !== 'flying' || flight.due !== item.time;
   }
 
-  /** A timer that was put off since it was queued is queued again for its new time. */
+  /** Returns whether a timer item is outdated. If the timer was postponed, this also queues it for its new time. */
   private isStaleTimer(machine: Machine, item: QueueItem): boolean {
     if (item.time !== machine.timerQueued) return true;
     const { view, wakeTick } = machine;
@@ -154,7 +156,7 @@ export class Agenda {
     return true;
   }
 
-  /** A message that reaches a machine without a process is gone. */
+  /** Marks a message as lost because its receiver is down. */
   private loseMessage(message: MessageId, time: VirtualTime): void {
     const flight = this.network.find(message);
     if (flight !== undefined) this.network.lose(flight, 'down', time);

@@ -1,24 +1,24 @@
-/** Clients: one a node, each with a session of its own; what they asked, whom they asked again, and what became of it. */
+/** The simulated clients, one for each node and each with its own session. This tracks their requests, retries and results. */
 import type { ClientAnswer, ClientOp, ClientRequest, ClientResult } from '#node';
 import { assert, type NodeId } from '#raft';
 import type { FrameNumber, VirtualTime } from '../command.ts';
 import type { ClientCall } from '../frame.ts';
 
-/** Calls that a frame carries. */
+/** The number of recent calls that a frame holds. */
 const CALLS_SHOWN = 64;
 
-/** A call without an answer. */
+/** A call that has not ended yet. */
 interface Pending {
   readonly request: ClientRequest;
   shown: ClientCall;
-  /** Times that a node has said that it drops the request. If it was not asked more often, nothing can come of it. */
+  /** The number of attempts that were dropped or refused. If this equals all attempts, the request cannot take effect. */
   drops: number;
 }
 
 export class Calls {
-  /** The last CALLS_SHOWN, oldest first; a new array at every change. */
+  /** The most recent calls, oldest first. Every change makes a new array. */
   shown: readonly ClientCall[] = [];
-  /** Times that a client asks again. */
+  /** The most retries of one call. */
   private readonly retries: number;
   private readonly pending = new Map<number, Pending>();
   private readonly sequence = new Map<NodeId, number>();
@@ -35,7 +35,7 @@ export class Calls {
     return { call: ++this.lastCall, client: node, seq, op };
   }
 
-  /** `version`: what the client knows of the borders of a region with epochs. */
+  /** Starts a call. `version` is the version of the region's key range that the client knows, if regions have epochs. */
   ask(node: NodeId, op: ClientOp, now: VirtualTime, frame: FrameNumber, version?: number): ClientRequest {
     const request = { ...this.newRequest(node, op), ...(version === undefined ? {} : { version }) };
     const { call } = request;
@@ -60,58 +60,61 @@ export class Calls {
     return this.pending.has(call);
   }
 
-  /** The node that was asked last, if the client would ask again. */
+  /** Returns the node that was asked last, or undefined if the call has ended or has no retry left. */
   askedBefore(call: number): NodeId | undefined {
-    const asked = this.pending.get(call);
-    return asked !== undefined && this.mayRetry(asked) ? asked.shown.node : undefined;
+    const pending = this.pending.get(call);
+    return pending !== undefined && this.mayRetry(pending) ? pending.shown.node : undefined;
   }
 
-  /** The very same request, now to another node: whichever attempt takes effect first, it is the only one. */
+  /** Records a retry at `node`, and returns the same request, so that at most one attempt takes effect. */
   askAgain(call: number, node: NodeId): ClientRequest {
-    const asked = this.pending.get(call);
-    assert(asked !== undefined, 'a call that is asked again has no answer yet');
-    this.show(asked, { ...asked.shown, node, attempts: asked.shown.attempts + 1 });
-    return asked.request;
+    const pending = this.pending.get(call);
+    assert(pending !== undefined, 'a call that is asked again has no answer yet');
+    this.show(pending, { ...pending.shown, node, attempts: pending.shown.attempts + 1 });
+    return pending.request;
   }
 
-  /** "Dropped" is no answer for a client that can ask again, or whose earlier attempts may still take effect. */
+  /**
+   * Handles a response. A dropped attempt does not end a call that can be retried. If an earlier attempt may still take effect, the call
+   * ends with an unknown result.
+   */
   answer({ call, result, repeated }: ClientAnswer, now: VirtualTime): void {
-    const asked = this.pending.get(call);
-    if (asked === undefined) return;
+    const pending = this.pending.get(call);
+    if (pending === undefined) return;
     const isRefused = 'refused' in result;
-    if (result.ok || (result.reason !== 'dropped' && !isRefused)) return this.end(asked, result, now, repeated);
-    asked.drops += 1;
-    // Who is refused by a region learns from it, and need not wait.
-    if (this.mayRetry(asked) && !(isRefused && asked.drops === asked.shown.attempts)) return;
-    this.end(asked, asked.drops < asked.shown.attempts ? undefined : result, now);
+    if (result.ok || (result.reason !== 'dropped' && !isRefused)) return this.end(pending, result, now, repeated);
+    pending.drops += 1;
+    // After a region's refusal, do not wait for a retry if no attempt can still take effect. The client learns from the refusal.
+    if (this.mayRetry(pending) && !(isRefused && pending.drops === pending.shown.attempts)) return;
+    this.end(pending, pending.drops < pending.shown.attempts ? undefined : result, now);
   }
 
-  /** No answer in time: it may or may not take effect. */
+  /** Ends a call that has timed out. It may or may not take effect. */
   giveUp(call: number, now: VirtualTime): void {
-    const asked = this.pending.get(call);
-    if (asked !== undefined) this.end(asked, undefined, now);
+    const pending = this.pending.get(call);
+    if (pending !== undefined) this.end(pending, undefined, now);
   }
 
-  /** The node that was asked is gone, and with it the answer. Who would ask again waits for the time to do so. */
+  /** Ends the calls that wait at a node that has stopped. A call with a retry left waits for its timeout instead. */
   giveUpAt(node: NodeId, now: VirtualTime): void {
-    for (const asked of [...this.pending.values()]) {
-      if (asked.shown.node === node && !this.mayRetry(asked)) this.end(asked, undefined, now);
+    for (const pending of [...this.pending.values()]) {
+      if (pending.shown.node === node && !this.mayRetry(pending)) this.end(pending, undefined, now);
     }
   }
 
-  private mayRetry(asked: Pending): boolean {
-    return asked.shown.attempts <= this.retries;
+  private mayRetry(pending: Pending): boolean {
+    return pending.shown.attempts <= this.retries;
   }
 
-  /** `result` undefined: it is unknown what became of it. */
-  private end(asked: Pending, result: ClientResult | undefined, now: VirtualTime, repeated = false): void {
-    this.pending.delete(asked.shown.call);
-    this.show(asked, { ...asked.shown, status: result === undefined ? 'unknown' : 'answered', result, repeated, endedAt: now });
+  /** Ends a call. `result` is undefined if the outcome is unknown. */
+  private end(pending: Pending, result: ClientResult | undefined, now: VirtualTime, repeated = false): void {
+    this.pending.delete(pending.shown.call);
+    this.show(pending, { ...pending.shown, status: result === undefined ? 'unknown' : 'answered', result, repeated, endedAt: now });
   }
 
-  private show(asked: Pending, now: ClientCall): void {
-    const at = this.shown.lastIndexOf(asked.shown);
-    asked.shown = now;
+  private show(pending: Pending, now: ClientCall): void {
+    const at = this.shown.lastIndexOf(pending.shown);
+    pending.shown = now;
     if (at >= 0) this.shown = this.shown.with(at, now);
   }
 }

@@ -1,16 +1,19 @@
-/** A binary heap of what is due, ordered by (time, lane, rank): a total order, so no tie is ever broken by accident. */
+/** A binary heap of scheduled items, ordered by time, lane and rank. The order is total, so runs are deterministic. */
 
 import type { StorageThread } from '#node';
 import type { NodeId } from '#raft';
 import type { FrameNumber, MessageId, VirtualTime } from '../command.ts';
 
-/** At one instant: machines boot, then timers fire, disks answer, messages arrive, transports report, clients give up, the steady client writes. */
+/**
+ * The order of items at the same instant: starts, timers, storage work, messages, transport feedback, call timeouts, and the steady
+ * client's writes.
+ */
 export const LANE = { boot: 0, timer: 1, stored: 2, deliver: 3, feedback: 4, callTimeout: 5, write: 6 } as const;
 
 export type Due =
-  /** `isRequested`: the machine's own terminal has asked for it. */
+  /** `isRequested` marks a start that a command in the node's terminal asked for. */
   | { readonly type: 'boot'; readonly isRequested?: true }
-  /** `isChosen`: a `timeout` command runs the node's stopped clock up to this timer. */
+  /** `isChosen` marks a timer up to which a `timeout` command runs the node's stopped clock. */
   | { readonly type: 'timer'; readonly isChosen?: true }
   | { readonly type: 'stored'; readonly thread: StorageThread; readonly id: number; readonly incarnation: number }
   | { readonly type: 'deliver'; readonly message: MessageId }
@@ -21,7 +24,7 @@ export type Due =
 export interface QueueItem {
   readonly time: VirtualTime;
   readonly lane: number;
-  /** Timers: the node's id; all else: a counter, so equal lanes go in the order of scheduling. */
+  /** The order within a lane. It is the node's ID for a timer, and otherwise a counter that keeps the order of scheduling. */
   readonly rank: number;
   readonly node: NodeId;
   readonly due: Due;
@@ -46,12 +49,12 @@ export class EventQueue {
     this.restore({ time, lane: LANE[due.type], rank, node, due });
   }
 
-  /** What was due earlier and could not happen then: at `time`, before what of its lane is due there itself. */
+  /** Schedules a delayed item at `time`, ahead of the items of its lane that are regularly due then. */
   pushOverdue(time: VirtualTime, node: NodeId, due: Due): void {
     this.restore({ time, lane: LANE[due.type], rank: ++this.overdueCounter, node, due });
   }
 
-  /** Puts back what was popped, at its old place. */
+  /** Inserts an item with its existing rank, so that a popped item returns to its place. */
   restore(item: QueueItem): void {
     let at = this.heap.length;
     this.heap.push(item);
@@ -82,7 +85,7 @@ export class EventQueue {
     return extracted.sort((a, b) => (before(a, b) ? -1 : 1));
   }
 
-  /** Puts `item` into the empty place at the top and lets it sink to where it belongs. */
+  /** Puts `item` at the empty root, and sifts it down. */
   private sink(item: QueueItem): void {
     const size = this.heap.length;
     let at = 0;

@@ -1,4 +1,4 @@
-/** The fingerprint of a run up to a frame: two 32-bit lanes in one 53-bit whole number. */
+/** Computes the hash of a run up to a frame. It is a 53-bit integer that combines two 32-bit hashes. */
 
 import type { NodeOutput } from '#node';
 import type { Frame, FrameEvent, NodeView } from '../frame.ts';
@@ -23,22 +23,25 @@ const EVENTS: Record<FrameEvent['type'], number> = {
 const STATES = { StateFollower: 0, StatePreCandidate: 1, StateCandidate: 2, StateLeader: 3 } as const;
 const HEALTH = { up: 0, down: 1, stopped: 2 } as const;
 
-/** `previous`: the hash of the frame before; `made`: how many frames there are with this one. Covers the event, the machine's new state, and what it sent, stored and answered. */
-export function hashFrame(previous: number, event: SimEvent, output: NodeOutput | undefined, frame: Frame, made: number): number {
+/**
+ * Extends the previous frame's hash with the event, the node's new state, and the messages, storage work and responses that it produced.
+ * `frameCount` includes this frame.
+ */
+export function hashFrame(previous: number, event: SimEvent, output: NodeOutput | undefined, frame: Frame, frameCount: number): number {
   const low = previous | 0;
-  let h = mix(mix(low, Math.floor(previous / 4_294_967_296)), made);
+  let h = mix(mix(low, Math.floor(previous / 4_294_967_296)), frameCount);
   h = mix(mix(h, event.time), event.node);
   h = mix(h, EVENTS[event.event.type]);
   if (event.event.type === 'deliver') h = mix(h, event.event.flight.id);
-  if (event.event.type === 'command') h = mixText(h, JSON.stringify(inOrder(event.event.command)));
+  if (event.event.type === 'command') h = mixText(h, JSON.stringify(withSortedKeys(event.event.command)));
   if (output !== undefined) h = mixOutput(h, output, nodeOf(frame.nodes, event.node));
   h = mix(mix(h, storedFlights(frame).length), frame.links.length);
-  // A second lane, so that two runs do not look equal by chance.
+  // A second hash supplies the high bits, which makes collisions less likely.
   const high = finish(mix(h, low ^ 0x5bd1_e995)) & 0x1f_ffff;
   return high * 4_294_967_296 + (finish(h) >>> 0);
 }
 
-/** Of a frame of many groups: those that had a turn, after the frame before. */
+/** Extends the previous hash of a Multi-Raft run with the frames of the regions that took a step. */
 export function hashTogether(previous: number, frames: readonly Frame[]): number {
   let h = mix(previous | 0, Math.floor(previous / 4_294_967_296));
   for (const { hash } of frames) h = mix(mix(h, hash | 0), Math.floor(hash / 4_294_967_296));
@@ -62,11 +65,11 @@ function mixOutput(hash: number, output: NodeOutput, view: NodeView | undefined)
   return h;
 }
 
-/** Fields in the order of their names: a command from a link or a file is the same command, whoever wrote it in which order. */
-function inOrder(value: unknown): unknown {
+/** Sorts the keys of objects recursively, so that a command has the same hash whatever the order of its fields in a link or a file. */
+function withSortedKeys(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(inOrder);
+  if (Array.isArray(value)) return value.map(withSortedKeys);
   const ordered: Record<string, unknown> = {};
-  for (const name of Object.keys(value).sort()) ordered[name] = inOrder((value as Record<string, unknown>)[name]);
+  for (const name of Object.keys(value).sort()) ordered[name] = withSortedKeys((value as Record<string, unknown>)[name]);
   return ordered;
 }

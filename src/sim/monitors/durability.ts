@@ -1,9 +1,9 @@
 /**
- * What a member promises must be on its disk before it says so, and stay there: watched at every event, against what is really
- * durable. O(1), or O(what the event sent or applied); a first commit looks once at every member.
+ * Checks at every event that a node's terms, votes and acknowledgements are durable before it sends them, and that committed entries are
+ * kept. The cost is proportional to what the event sent or applied, and a new commit index looks at every voter once.
  *
- * Nothing is asked of a machine that is beyond the model. A disk that was damaged or lost counts for a quorum as if it still held all: what
- * it had promised was true when it was said.
+ * The terms, votes and messages of a node with a fault beyond Raft's model are not checked. A damaged or lost disk still counts towards a
+ * quorum, because its promises were true when they were made.
  */
 
 import type { NodeOutput } from '#node';
@@ -16,13 +16,13 @@ import { type Finding, isExcused, isQuorum, termAt, type ViewOf } from './monito
 export class Durability {
   private readonly asyncStorageWrites: boolean;
   private readonly viewOf: ViewOf;
-  /** The highest term in which a member has said something that binds it, by id. */
+  /** For each node ID, the highest term of a message that required that term to be durable. */
   private readonly promisedTerms: Term[] = [];
-  /** Whom a member has voted for, as it has said or as its disk says, by (term, node). */
+  /** Each node's vote in each term, as its messages or its disk show it. */
   private readonly votes = new Map<number, NodeId>();
-  /** Term of each committed entry, by index. */
+  /** The term of each committed entry, by index. */
   private readonly committedTerms: Term[] = [0];
-  /** The term of the member that knew it first: it was committed in that term, or an older one. */
+  /** For each index, the term of the first node that knew it to be committed. The commit happened in that term or an earlier one. */
   private readonly termsAtCommit: Term[] = [0];
   private found: Finding[] = [];
 
@@ -31,7 +31,7 @@ export class Durability {
     this.viewOf = viewOf;
   }
 
-  /** Compares one node after an event with what it was before; `viewOf` must already give what it is now. */
+  /** Checks one node's change in an event. `viewOf` must already return the node's new view. */
   check(before: NodeView, after: NodeView, output: NodeOutput): readonly Finding[] {
     if (this.found.length > 0) this.found = [];
     if (after.health === 'up') {
@@ -43,16 +43,16 @@ export class Durability {
     return this.found;
   }
 
-  /** Another member is there now. */
+  /** Forgets a node's promises, because it has a new replica or a new data directory. */
   forget(node: NodeId): void {
     this.promisedTerms[node] = 0;
-    for (const place of this.votes.keys()) if (place % pairKey(1, 0) === node) this.votes.delete(place);
+    for (const key of this.votes.keys()) if (key % pairKey(1, 0) === node) this.votes.delete(key);
   }
 
   private checkPromises(before: NodeView, after: NodeView, output: NodeOutput, isSameProcess: boolean): void {
     const { id, durable } = after;
-    const least = isSameProcess ? before.term : Math.max(this.promisedTerms[id] ?? 0, before.durable.term);
-    if (after.term < least) this.report('term-monotone', after, 0);
+    const minTerm = isSameProcess ? before.term : Math.max(this.promisedTerms[id] ?? 0, before.durable.term);
+    if (after.term < minTerm) this.report('term-monotone', after, 0);
     const voted = durable.vote !== before.durable.vote || durable.term !== before.durable.term;
     if (voted && durable.vote !== 0) this.noteVote(after, durable.term, durable.vote);
     for (const message of output.messages) this.checkMessage(after, message);
@@ -69,11 +69,12 @@ export class Durability {
   }
 
   /**
-   * With synchronous storage a term is on the disk before anything is said in it. With asynchronous writes only what binds waits: votes,
-   * acknowledgements, and a candidate's call for votes.
+   * Checks that a message is backed by the disk. With synchronous storage, a term must be durable before any message of that term is sent,
+   * except for pre-votes. With asynchronous writes, this applies only to votes, vote requests and acknowledgements.
    *
-   * An acknowledgement that leaves once its member is durably in a newer term may name entries that a newer leader has replaced before they were written. It
-   * can do no harm: the quorum of the newer term holds a member that was asked first, and that one either has the entry or never acknowledged it.
+   * If the node is already durably in a newer term, an acknowledgement may name entries that a newer leader replaced before they were
+   * written. This is harmless: the two quorums share a node that voted in the newer term, and it either had the entry then or never
+   * acknowledged it.
    */
   private checkMessage(node: NodeView, message: Message): void {
     const { durable } = node;
@@ -95,32 +96,32 @@ export class Durability {
   }
 
   private noteVote(node: NodeView, term: Term, candidate: NodeId): void {
-    const place = pairKey(term, node.id);
-    const known = this.votes.get(place);
-    if (known === undefined) this.votes.set(place, candidate);
+    const key = pairKey(term, node.id);
+    const known = this.votes.get(key);
+    if (known === undefined) this.votes.set(key, candidate);
     else if (known !== candidate) this.report('one-vote', node, 0);
   }
 
   /**
-   * What a node knows as committed, or has and is committed, is not replaced while it runs. One that still follows a leader of an older term than that in which an entry
-   * was committed may replace it: its copy was none of those that counted.
+   * Checks that a running node replaces no entry that it knows to be committed, or that really is committed. A node in a term before that
+   * of the commit may replace its copy, because that copy was not part of the quorum.
    */
   private checkReplaced(before: NodeView, after: NodeView, from: Index): void {
-    const had = entryAt(before.log, from);
-    if (had === undefined || had === entryAt(after.log, from) || from <= after.log.snapshot.index) return;
-    const isKept = had.term === this.committedTerms[from] && after.term >= (this.termsAtCommit[from] ?? 0);
-    if (from <= before.commit || isKept) this.report('committed-kept', after, from);
+    const replaced = entryAt(before.log, from);
+    if (replaced === undefined || replaced === entryAt(after.log, from) || from <= after.log.snapshot.index) return;
+    const isCommitted = replaced.term === this.committedTerms[from] && after.term >= (this.termsAtCommit[from] ?? 0);
+    if (from <= before.commit || isCommitted) this.report('committed-kept', after, from);
   }
 
   private noteCommit(before: NodeView, after: NodeView): void {
     const index = after.commit;
     const term = termAt(after, index);
-    // A disk from outside may begin behind millions of entries.
+    // Start at the snapshot, because an imported disk may begin after millions of entries.
     for (let i = Math.max(this.committedTerms.length, after.log.snapshot.index); i <= index; i++) {
       this.committedTerms[i] = termAt(after, i);
       this.termsAtCommit[i] = after.term;
     }
-    // A change of members that is applied with the same commit was not yet in force.
+    // A configuration change that is applied with this commit was not yet in force, so either configuration may supply the quorum.
     if (this.isDurable(before.conf, index, term) || this.isDurable(after.conf, index, term)) return;
     this.report('durable-quorum', after, index);
   }
@@ -129,7 +130,7 @@ export class Durability {
     return isQuorum(conf, (id) => holdsDurably(this.viewOf(id), index, term));
   }
 
-  /** In order, each index once in the life of a process, and nothing that is not committed. */
+  /** Checks that a process applies entries in order, at most once each, and only up to its commit index. */
   private checkApplied(before: NodeView, after: NodeView, output: NodeOutput, isSameProcess: boolean): void {
     let last = isSameProcess ? before.applied : 0;
     for (const fact of output.facts) {

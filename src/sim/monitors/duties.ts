@@ -1,6 +1,7 @@
 /**
- * What a leader has to do by itself: step down when it hears no quorum (with the quorum check), take nothing new while it hands over, leave a joint
- * configuration, go on sending to whoever answers. O(1), or O(voters) while ticks pass, O(messages) while somebody is owed entries.
+ * Checks a leader's duties: it steps down when it hears from no quorum (with CheckQuorum), accepts no proposals during a transfer, leaves a
+ * joint configuration automatically, and sends entries to lagging followers that answer. The cost is O(voters) when ticks pass, and
+ * O(messages) for each follower that awaits entries.
  */
 import type { Message, MessageType, NodeId, Term } from '#raft';
 import type { NodeView } from '../frame.ts';
@@ -8,18 +9,18 @@ import { hasChangeAfter, lastIndexOf } from '../log-view.ts';
 import type { ClusterSetup } from '../setup.ts';
 import { type Finding, isQuorum, Monitor, type Observed } from './monitor.ts';
 
-/** One leader in its term, by its own clock. */
+/** The record of one leader in one term. Times are ticks of the leader's own clock. */
 interface LeaderPeriod {
   readonly term: Term;
-  /** Ticks since it was elected. */
+  /** The ticks since the election. */
   ticks: number;
-  /** The tick at which each member was heard last. */
+  /** The tick at which the leader last received a message from each node. */
   readonly lastHeardAt: Map<NodeId, number>;
-  /** The last entry of its log when it was elected: what it took over may hold changes of members. */
+  /** The leader's last index at its election. The entries up to it may include configuration changes. */
   readonly lastIndexAtElection: number;
-  /** Said once. */
+  /** Whether the missing quorum has been reported, which happens once for each period. */
   hasReportedNoQuorum: boolean;
-  /** Members that lack entries and have answered a heartbeat since they were last sent any. */
+  /** The followers that lack entries, and have answered a heartbeat since entries were last sent to them. */
   readonly awaitingEntries: Set<NodeId>;
 }
 
@@ -28,7 +29,7 @@ export class Duties extends Monitor {
   private readonly checkQuorum: boolean;
   private readonly periods: (LeaderPeriod | undefined)[] = [];
 
-  /** `patience`: a sign of life just after one check counts at the next, so nothing is heard for almost two timeouts before a third says no. */
+  /** A message just after one quorum check counts at the next, so a correct leader may hear nothing for almost two election timeouts. */
   constructor(findings: Finding[], { electionTick, checkQuorum }: ClusterSetup) {
     super(findings);
     this.maxSilentTicks = 2 * electionTick;
@@ -62,29 +63,29 @@ export class Duties extends Monitor {
   private checkQuorumHeard({ before, after, input }: Observed, period: LeaderPeriod): void {
     period.ticks += input.ticks;
     if (input.type === 'message') period.lastHeardAt.set(input.message.from, period.ticks);
-    // Whoever joins has time to speak, and handing over puts the next check off.
-    const putsOff = before.conf !== after.conf || (after.leadTransferee !== 0 && before.leadTransferee !== after.leadTransferee);
-    if (putsOff) for (const { id } of after.progress) period.lastHeardAt.set(id, period.ticks);
-    const patience = after.server === undefined ? this.maxSilentTicks : 2 * after.server.electionTick;
-    if (input.ticks === 0 || period.ticks <= patience || period.hasReportedNoQuorum) return;
-    const since = period.ticks - patience;
+    // A new member needs time to answer, and a leadership transfer postpones the next quorum check.
+    const restartsCheck = before.conf !== after.conf || (after.leadTransferee !== 0 && before.leadTransferee !== after.leadTransferee);
+    if (restartsCheck) for (const { id } of after.progress) period.lastHeardAt.set(id, period.ticks);
+    const maxSilentTicks = after.server === undefined ? this.maxSilentTicks : 2 * after.server.electionTick;
+    if (input.ticks === 0 || period.ticks <= maxSilentTicks || period.hasReportedNoQuorum) return;
+    const since = period.ticks - maxSilentTicks;
     if (isQuorum(after.conf, (id) => id === after.id || (period.lastHeardAt.get(id) ?? 0) >= since)) return;
     period.hasReportedNoQuorum = true;
     this.report('quorum-heard', [after.id], after.term, 0);
   }
 
-  /** An answer says that the way is open: entries follow before, or with, the next heartbeat. */
+  /** Checks that a lagging follower that answers a heartbeat is sent entries or a snapshot, at the latest with the next heartbeat. */
   private checkSending({ before, after, input, output }: Observed, { awaitingEntries }: LeaderPeriod): void {
     if (before.conf !== after.conf) awaitingEntries.clear();
     for (const id of awaitingEntries) this.checkEntriesSent(after, awaitingEntries, id, output.messages);
     if (input.type !== 'message' || input.message.type !== 'MsgHeartbeatResp' || input.message.term !== after.term) return;
     const peer = after.progress.find(({ id }) => id === input.message.from);
     if (peer === undefined || peer.state === 'StateSnapshot' || peer.match >= lastIndexOf(after.log)) return;
-    if (!output.messages.some(({ type, to }) => to === peer.id && isSupply(type))) awaitingEntries.add(peer.id);
+    if (!output.messages.some(({ type, to }) => to === peer.id && isReplication(type))) awaitingEntries.add(peer.id);
   }
 
   private checkEntriesSent(leader: NodeView, awaitingEntries: Set<NodeId>, id: NodeId, messages: readonly Message[]): void {
-    const isSent = messages.some(({ type, to }) => to === id && isSupply(type));
+    const isSent = messages.some(({ type, to }) => to === id && isReplication(type));
     if (!isSent && !messages.some(({ type, to }) => to === id && type === 'MsgHeartbeat')) return;
     awaitingEntries.delete(id);
     if (!isSent) this.report('answers-are-heeded', [leader.id, id], leader.term, 0);
@@ -94,11 +95,11 @@ export class Duties extends Monitor {
     if (before.leadTransferee === 0 || before.leadTransferee !== after.leadTransferee) return;
     const last = lastIndexOf(after.log);
     if (last <= lastIndexOf(before.log)) return;
-    const asked = input.type === 'request' || (input.type === 'message' && input.message.type === 'MsgProp');
-    if (asked) this.report('transfer-is-quiet', [after.id], after.term, last);
+    const isProposal = input.type === 'request' || (input.type === 'message' && input.message.type === 'MsgProp');
+    if (isProposal) this.report('transfer-is-quiet', [after.id], after.term, last);
   }
 
-  /** Each time that it has applied something, with no change of members on its way. */
+  /** Checks that a leader proposes to leave an automatic joint configuration when it applies entries and no other change is pending. */
   private checkJoint({ before, after }: Observed, period: LeaderPeriod): void {
     const { conf, applied, id } = after;
     if (!conf.autoLeave || applied === before.applied || applied < period.lastIndexAtElection || after.leadTransferee !== 0) return;
@@ -107,6 +108,6 @@ export class Duties extends Monitor {
   }
 }
 
-function isSupply(type: MessageType): boolean {
+function isReplication(type: MessageType): boolean {
   return type === 'MsgApp' || type === 'MsgSnap';
 }

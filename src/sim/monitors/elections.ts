@@ -1,5 +1,6 @@
 /**
- * Who may lead: a voter that a quorum really voted for; a pre-vote binds nobody; and timeouts are left to chance. O(voters) an election, else O(1).
+ * Checks that a leader is a voter for whom a quorum really voted, that a pre-vote changes no term, and that election timeouts are random.
+ * The cost is O(voters) for each election, and otherwise proportional to the messages sent.
  */
 
 import type { NodeId } from '#raft';
@@ -9,26 +10,27 @@ import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';
 import { type Finding, isQuorum, Monitor, type Observed } from './monitor.ts';
 
-/** One in so many sound runs may be taken for a broken one. */
-const NEVER_BY_CHANCE = 1e12;
+/** A correct node repeats its timeout often enough to be reported in at most one of this many cases. */
+const FALSE_ALARM_ODDS = 1e12;
 
 export class Elections extends Monitor {
-  /** For whom a member said that it votes, by term and member. */
+  /** The votes that nodes have sent, by term and voter. */
   private readonly votes = new Map<number, NodeId>();
 
-  /** Times in a row that a machine's timeout was drawn anew, at a new term, and was the same. */
+  /** For each node, the number of consecutive new terms in which it drew the same timeout again. */
   private readonly repeats: number[] = [];
-  /** As many times as do not happen by chance. */
+  /** The number of repeats that is too unlikely to be random. */
   private readonly maxRepeats: number;
+  /** Whether a configuration takes effect when it is appended, as in the paper, rather than when it is applied. */
   private readonly usesLatestConfig: boolean;
 
   constructor(findings: Finding[], { membership, electionTick, electionSpread = electionTick }: ClusterSetup) {
     super(findings);
     this.usesLatestConfig = membership === 'paper';
-    let most = 0;
-    for (let unlikely = 1; electionSpread > 1 && unlikely < NEVER_BY_CHANCE; unlikely *= electionSpread) most += 1;
+    let maxRepeats = 0;
+    for (let odds = 1; electionSpread > 1 && odds < FALSE_ALARM_ODDS; odds *= electionSpread) maxRepeats += 1;
     // A cluster that is configured without randomness always repeats its timeout.
-    this.maxRepeats = most || Number.POSITIVE_INFINITY;
+    this.maxRepeats = maxRepeats || Number.POSITIVE_INFINITY;
   }
 
   check({ before, after, input, output, isSameProcess }: Observed): void {
@@ -39,14 +41,14 @@ export class Elections extends Monitor {
     }
     if (after.state === 'StateLeader' && (before.state !== 'StateLeader' || before.term !== after.term)) this.checkLeader(after);
     if (input.type !== 'message' || input.message.type !== 'MsgPreVote') return;
-    const bound = after.term > before.term && after.term === input.message.term && after.state === 'StateFollower';
-    if (bound) this.report('pre-vote-binds-nobody', [after.id], after.term, 0);
+    const hasAdoptedTerm = after.term > before.term && after.term === input.message.term && after.state === 'StateFollower';
+    if (hasAdoptedTerm) this.report('pre-vote-binds-nobody', [after.id], after.term, 0);
   }
 
   private checkTimeout(before: NodeView, { id, term, electionTimeout }: NodeView): void {
-    const same = before.electionTimeout === electionTimeout ? (this.repeats[id] ?? 0) + 1 : 0;
-    this.repeats[id] = same;
-    if (same === this.maxRepeats) this.report('timeouts-vary', [id], term, 0);
+    const repeats = before.electionTimeout === electionTimeout ? (this.repeats[id] ?? 0) + 1 : 0;
+    this.repeats[id] = repeats;
+    if (repeats === this.maxRepeats) this.report('timeouts-vary', [id], term, 0);
   }
 
   private checkLeader({ id, term, conf, commit, log }: NodeView): void {

@@ -1,8 +1,8 @@
 /**
- * The five classic properties of Raft (paper, figure 3), watched at every event. O(1) or O(entries of the event) each: a log is
- * compared by the fingerprint of its whole prefix, so log matching is one look-up per new entry.
+ * Checks the five safety properties of Raft (paper, Figure 3) at every event. Logs are compared by hashes of their prefixes, so Log
+ * Matching costs one lookup for each new entry.
  *
- * A broken property is data. The observer shares no code with the core.
+ * A violation is returned as data, and never thrown. The monitor shares no code with the Raft core.
  */
 import type { Entry, Index, NodeId, Term } from '#raft';
 import type { LogView, NodeView, PropertyName } from '../frame.ts';
@@ -10,8 +10,8 @@ import { chain } from '../hash.ts';
 import { lastIndexOf } from '../log-view.ts';
 import type { Finding } from './monitor.ts';
 
-/** What is remembered of one node's log: fingerprints of its prefixes. hashes[i] is that of the prefix ending at base + i. */
-interface Shadow {
+/** The hashes of the prefixes of one node's log. `hashes[i]` is the hash of the prefix that ends at the index `base + i`. */
+interface LogHashes {
   base: Index;
   hashes: number[];
 }
@@ -21,31 +21,31 @@ interface Committed {
   readonly term: Term;
 }
 
-/** The highest index committed while a term was current, with the prefix fingerprint there. */
-interface Height {
+/** The highest index that was committed in a term, and the hash of the log up to it. */
+interface CommitPoint {
   readonly term: Term;
   index: Index;
   hash: number;
 }
 
-/** The last index of which it has a fingerprint. */
-const end = ({ base, hashes }: Shadow): Index => base + hashes.length - 1;
+/** Returns the last index that has a hash. */
+const lastHashedIndex = ({ base, hashes }: LogHashes): Index => base + hashes.length - 1;
 
 const key = (index: Index, term: Term): number => index * 1_048_576 + term;
 
 export class Invariants {
-  private readonly logHashes = new Map<NodeId, Shadow>();
+  private readonly logHashes = new Map<NodeId, LogHashes>();
   private readonly leaders = new Map<Term, NodeId>();
-  /** Prefix fingerprint by (index, term). */
+  /** The first prefix hash that was seen for each pair of index and term. */
   private readonly prefixes = new Map<number, number>();
   private readonly committed: (Committed | undefined)[] = [];
-  /** What was applied at an index, by anybody first. */
+  /** For each index, the prefix that the first node to apply it had. */
   private readonly applied: (Committed | undefined)[] = [];
-  /** Ascending by term. */
-  private readonly commitPoints: Height[] = [];
+  /** The commit point of each term, in ascending order of terms. */
+  private readonly commitPoints: CommitPoint[] = [];
   private found: Finding[] = [];
 
-  /** Compares one node after an event with what it was before; gives what was broken by it. `logFrom`: see NodeDelta.log; 0 = unchanged. */
+  /** Returns the violations in one node's change. `logFrom` is the first index at which its log changed, or 0 if it did not change. */
   check(before: NodeView, after: NodeView, logFrom: Index): readonly Finding[] {
     this.found = [];
     if (logFrom !== 0) this.checkLog(before, after, logFrom);
@@ -64,58 +64,59 @@ export class Invariants {
   }
 
   private checkLog(before: NodeView, after: NodeView, from: Index): void {
-    const shadow = this.hashesOf(after.id);
-    this.rebase(shadow, after.log);
+    const logHashes = this.hashesOf(after.id);
+    this.rebase(logHashes, after.log);
     const leads = before.state === 'StateLeader' && after.state === 'StateLeader' && before.term === after.term;
     if (leads && from <= lastIndexOf(before.log)) this.report('leader-append-only', [after.id], after.term, from);
-    // A replaced end is remembered no longer.
-    if (from - shadow.base < shadow.hashes.length) shadow.hashes.length = Math.max(1, from - shadow.base);
+    // Discard the hashes of replaced entries.
+    if (from - logHashes.base < logHashes.hashes.length) logHashes.hashes.length = Math.max(1, from - logHashes.base);
     const { buffer, length, snapshot } = after.log;
-    for (let index = shadow.base + shadow.hashes.length; index <= snapshot.index + length; index++) {
-      this.checkEntry(after.id, shadow, index, buffer[index - snapshot.index - 1] as Entry);
+    for (let index = logHashes.base + logHashes.hashes.length; index <= snapshot.index + length; index++) {
+      this.checkEntry(after.id, logHashes, index, buffer[index - snapshot.index - 1] as Entry);
     }
   }
 
-  private checkEntry(node: NodeId, shadow: Shadow, index: Index, entry: Entry): void {
-    const hash = chain(shadow.hashes[shadow.hashes.length - 1] as number, entry);
-    shadow.hashes.push(hash);
-    const place = key(index, entry.term);
-    const known = this.prefixes.get(place);
-    if (known === undefined) this.prefixes.set(place, hash);
+  private checkEntry(node: NodeId, logHashes: LogHashes, index: Index, entry: Entry): void {
+    const hash = chain(logHashes.hashes[logHashes.hashes.length - 1] as number, entry);
+    logHashes.hashes.push(hash);
+    const entryKey = key(index, entry.term);
+    const known = this.prefixes.get(entryKey);
+    if (known === undefined) this.prefixes.set(entryKey, hash);
     else if (known !== hash) this.report('log-matching', [node], entry.term, index);
   }
 
-  /** A log that now begins behind a snapshot: the prefix that the snapshot stands for is known by its (index, term). */
-  private rebase(shadow: Shadow, log: LogView): void {
+  /** Moves the base of the hashes to the log's snapshot. The hash of the snapshot's prefix is looked up by its index and term. */
+  private rebase(logHashes: LogHashes, log: LogView): void {
     const { index, term } = log.snapshot;
-    if (index === shadow.base) return;
-    const at = index - shadow.base;
-    const own = at > 0 && at < shadow.hashes.length ? (shadow.hashes[at] as number) : undefined;
+    if (index === logHashes.base) return;
+    const at = index - logHashes.base;
+    const own = at > 0 && at < logHashes.hashes.length ? (logHashes.hashes[at] as number) : undefined;
     const hash = this.prefixes.get(key(index, term)) ?? own ?? 0;
-    shadow.hashes = own === hash ? shadow.hashes.slice(at) : [hash];
-    shadow.base = index;
+    logHashes.hashes = own === hash ? logHashes.hashes.slice(at) : [hash];
+    logHashes.base = index;
   }
 
   private checkLeader(node: NodeView): void {
     const other = this.leaders.get(node.term);
     if (other === undefined) this.leaders.set(node.term, node.id);
     else if (other !== node.id) this.report('election-safety', [other, node.id], node.term, 0);
-    const height = this.commitPoints.findLast((known) => known.term < node.term);
-    if (height === undefined) return;
-    const shadow = this.hashesOf(node.id);
-    // What the leader's snapshot covers was committed, so it is there.
-    if (height.index <= shadow.base) return;
-    if (shadow.hashes[height.index - shadow.base] !== height.hash) this.report('leader-completeness', [node.id], node.term, height.index);
+    const commitPoint = this.commitPoints.findLast((known) => known.term < node.term);
+    if (commitPoint === undefined) return;
+    const logHashes = this.hashesOf(node.id);
+    // The leader's snapshot covers only committed entries, so it includes this one.
+    if (commitPoint.index <= logHashes.base) return;
+    if (logHashes.hashes[commitPoint.index - logHashes.base] !== commitPoint.hash)
+      this.report('leader-completeness', [node.id], node.term, commitPoint.index);
   }
 
   /**
-   * Remembers in which term each index was committed: by the term of the node that first knew. (Not by the entry's term: an
-   * old leader may rightly lack an entry of an older term that a newer leader committed; figure 8 (e).)
+   * Records the term in which each index was committed, which is the term of the first node that knew of the commit. The entry's own term
+   * would be wrong: an old leader may rightly lack an older entry that a newer leader committed (paper, Figure 8e).
    */
   private noteCommit(node: NodeView, from: Index): void {
-    const shadow = this.hashesOf(node.id);
-    for (let index = Math.max(from, shadow.base) + 1; index <= Math.min(node.commit, end(shadow)); index++) {
-      const hash = shadow.hashes[index - shadow.base];
+    const logHashes = this.hashesOf(node.id);
+    for (let index = Math.max(from, logHashes.base) + 1; index <= Math.min(node.commit, lastHashedIndex(logHashes)); index++) {
+      const hash = logHashes.hashes[index - logHashes.base];
       if (hash === undefined || this.committed[index] !== undefined) continue;
       this.committed[index] = { hash, term: node.term };
       this.noteCommitPoint(node.term, index, hash);
@@ -124,8 +125,8 @@ export class Invariants {
 
   private noteCommitPoint(term: Term, index: Index, hash: number): void {
     let at = this.commitPoints.length;
-    while (at > 0 && (this.commitPoints[at - 1] as Height).term > term) at--;
-    const known = at > 0 ? (this.commitPoints[at - 1] as Height) : undefined;
+    while (at > 0 && (this.commitPoints[at - 1] as CommitPoint).term > term) at--;
+    const known = at > 0 ? (this.commitPoints[at - 1] as CommitPoint) : undefined;
     if (known?.term === term) {
       known.index = index;
       known.hash = hash;
@@ -133,9 +134,9 @@ export class Invariants {
   }
 
   private checkApplied(node: NodeView, from: Index): void {
-    const shadow = this.hashesOf(node.id);
-    for (let index = Math.max(from, shadow.base) + 1; index <= Math.min(node.applied, end(shadow)); index++) {
-      const hash = shadow.hashes[index - shadow.base];
+    const logHashes = this.hashesOf(node.id);
+    for (let index = Math.max(from, logHashes.base) + 1; index <= Math.min(node.applied, lastHashedIndex(logHashes)); index++) {
+      const hash = logHashes.hashes[index - logHashes.base];
       if (hash === undefined) continue;
       const known = this.applied[index];
       if (known === undefined) this.applied[index] = { hash, term: node.term };
@@ -143,12 +144,12 @@ export class Invariants {
     }
   }
 
-  private hashesOf(node: NodeId): Shadow {
-    let shadow = this.logHashes.get(node);
-    if (shadow === undefined) {
-      shadow = { base: 0, hashes: [0] };
-      this.logHashes.set(node, shadow);
+  private hashesOf(node: NodeId): LogHashes {
+    let logHashes = this.logHashes.get(node);
+    if (logHashes === undefined) {
+      logHashes = { base: 0, hashes: [0] };
+      this.logHashes.set(node, logHashes);
     }
-    return shadow;
+    return logHashes;
   }
 }

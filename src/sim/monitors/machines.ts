@@ -1,4 +1,7 @@
-/** A machine keeps its own books: its indexes are in order, a start gives back all that was durable, and its core meets nothing that Raft excludes. O(1). */
+/**
+ * Checks each node on its own: its indexes are in order, a restart recovers everything that was durable, and its core never panics. Nodes
+ * with a damaged or lost disk, or with a fault beyond Raft's model, are skipped.
+ */
 import type { Index } from '#raft';
 import type { NodeView } from '../frame.ts';
 import { lastIndexOf } from '../log-view.ts';
@@ -16,17 +19,17 @@ export class Machines extends Monitor {
     const ordered = log.snapshot.index <= commit && applied <= commit && commit <= lastIndexOf(log);
     for (const fact of output.facts) if (fact.type === 'SnapshotTaken') this.checkSnapshot(after, fact.snapshot.index);
     if (!ordered || (isSameProcess && commit < before.commit)) this.report('indexes-ordered', [id], term, commit);
-    if (input.type === 'start' && !givesBack(before, after)) this.report('recovered', [id], term, before.durable.last.index);
+    if (input.type === 'start' && !hasRecovered(before, after)) this.report('recovered', [id], term, before.durable.last.index);
   }
 
-  /** It holds what is applied and stands for no more. */
+  /** Checks that a snapshot covers only applied entries. */
   private checkSnapshot({ id, term, applied }: NodeView, index: Index): void {
     if (index > applied) this.report('indexes-ordered', [id], term, index);
   }
 }
 
-/** What a power cut would have left before the start is what it starts with. */
-function givesBack({ durable }: NodeView, after: NodeView): boolean {
+/** Returns whether a restarted node has the term, the vote and the last entry that were durable before the restart. */
+function hasRecovered({ durable }: NodeView, after: NodeView): boolean {
   if (after.term < durable.term || (after.term === durable.term && after.vote !== durable.vote)) return false;
   const { term, index } = durable.last;
   return index <= after.log.snapshot.index || termAt(after, index) === term;

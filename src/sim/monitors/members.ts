@@ -1,6 +1,6 @@
 /**
- * Configurations: every member has the same one at the same place of the log, one change is under way at a time, and decisions before and after a
- * change share a member. O(1) but where a configuration changes.
+ * Checks configuration changes: all nodes have the same configuration at the same index, only one change is pending at a time, and the
+ * quorums before and after a change intersect.
  */
 import type { ConfState, Index, NodeId } from '#raft';
 import type { NodeView } from '../frame.ts';
@@ -8,16 +8,17 @@ import { entryAt, hasChangeAfter, lastIndexOf } from '../log-view.ts';
 import type { ClusterSetup } from '../setup.ts';
 import { type Finding, Monitor, type Observed } from './monitor.ts';
 
-/** The configuration in force from an index on. */
-interface Since {
+/** A configuration, and the index from which it is in force. */
+interface ConfigAt {
   readonly index: Index;
   readonly conf: ConfState;
   readonly text: string;
 }
 
 export class Members extends Monitor {
-  /** Ascending by index, as first seen. */
-  private readonly history: Since[] = [];
+  /** The configurations as they were first seen, in ascending order of index. */
+  private readonly history: ConfigAt[] = [];
+  /** Whether a configuration takes effect when it is appended, as in the paper, rather than when it is applied. */
   private readonly usesLatestConfig: boolean;
 
   constructor(findings: Finding[], { membership }: ClusterSetup) {
@@ -37,26 +38,29 @@ export class Members extends Monitor {
 
   private compare(node: NodeView, index: Index, conf: ConfState): void {
     const text = textOf(conf);
-    const known = this.history.find((since) => since.index === index);
+    const known = this.history.find((each) => each.index === index);
     if (known !== undefined) {
       if (known.text !== text) this.report('same-members', [node.id], node.term, index);
       return;
     }
-    const place = this.history.findLastIndex((since) => since.index < index) + 1;
+    const place = this.history.findLastIndex((each) => each.index < index) + 1;
     const previous = this.history[place - 1];
     this.history.splice(place, 0, { index, conf, text });
-    if (previous !== undefined && !mustMeet(previous.conf, conf)) this.report('quorums-meet', [node.id], node.term, index);
+    if (previous !== undefined && !quorumsIntersect(previous.conf, conf)) this.report('quorums-meet', [node.id], node.term, index);
   }
 
-  /** A snapshot stands for all changes up to its index. While it was written, the core may have taken a newer one, and has the members of that. */
+  /**
+   * Checks the configuration of an installed snapshot against the last change up to its index. The check is skipped if the core already has
+   * a later configuration, as from a newer snapshot that arrived while this one was written.
+   */
   private compareSnapshot(node: NodeView, index: Index): void {
     if (node.log.snapshot.index !== index || (this.usesLatestConfig && hasChangeAfter(node.log, index))) return;
-    const known = this.history.findLast((since) => since.index <= index);
-    // Changes of before anything was seen to change would be unknown; then there is nothing to compare with.
+    const known = this.history.findLast((each) => each.index <= index);
+    // If no change up to this index has been seen, there is nothing to compare with.
     if (known !== undefined && known.text !== textOf(node.conf)) this.report('same-members', [node.id], node.term, index);
   }
 
-  /** A leader proposes no change while one in its log is not applied. What it inherited may hold several. */
+  /** Checks that a leader appends no change while an earlier one is unapplied. The entries that it inherited may hold several changes. */
   private checkProposed(after: NodeView, from: Index): void {
     for (let index = from; index <= lastIndexOf(after.log); index++) {
       if (!isChange(after, index)) continue;
@@ -76,13 +80,13 @@ function textOf({ voters, votersOutgoing, learners, learnersNext }: ConfState): 
   return [voters, votersOutgoing, learners, learnersNext].map((ids) => [...ids].sort((a, b) => a - b).join()).join('/');
 }
 
-/** Some half of the one and some half of the other cannot decide without a common member. */
-function mustMeet(a: ConfState, b: ConfState): boolean {
+/** Returns whether all quorums of the two configurations intersect, because the majorities of one voter set from each always do. */
+function quorumsIntersect(a: ConfState, b: ConfState): boolean {
   const halves = (conf: ConfState) => [conf.voters, conf.votersOutgoing].filter((half) => half.length > 0);
-  return halves(a).some((one) => halves(b).some((other) => majoritiesMeet(one, other)));
+  return halves(a).some((one) => halves(b).some((other) => majoritiesIntersect(one, other)));
 }
 
-function majoritiesMeet(a: readonly NodeId[], b: readonly NodeId[]): boolean {
+function majoritiesIntersect(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   const common = a.filter((id) => b.includes(id)).length;
   const needs = (ids: readonly NodeId[]) => Math.max(0, (ids.length >>> 1) + 1 - (ids.length - common));
   return needs(a) + needs(b) > common;

@@ -1,4 +1,7 @@
-/** What a leader believes of its followers is true, and what members say is well formed. O(followers that changed), O(entries sent). */
+/**
+ * Checks that a leader's progress for each follower is correct, and that all messages are well formed. The cost is proportional to the
+ * followers when progress changes, and to the entries sent.
+ */
 import type { ProgressView } from '#node';
 import type { Message } from '#raft';
 import type { NodeView } from '../frame.ts';
@@ -23,24 +26,34 @@ export class ProgressMonitor extends Monitor {
   }
 
   private checkProgress(before: NodeView, after: NodeView): void {
-    const led = before.state === 'StateLeader' && before.term === after.term && before.conf === after.conf;
+    const isSamePeriod = before.state === 'StateLeader' && before.term === after.term && before.conf === after.conf;
     for (let i = 0; i < after.progress.length; i++) {
-      const now = after.progress[i] as ProgressView;
-      const then = before.progress[i];
-      if (led && then !== undefined && then.id === now.id && then.match === now.match && then.next === now.next) continue;
-      const back = led && then !== undefined && then.id === now.id && now.match < then.match;
-      if (back || now.match >= now.next || now.inflight > this.maxInflight || !this.isMatchCorrect(after, now)) {
-        this.report('true-progress', [after.id, now.id], after.term, now.match);
+      const current = after.progress[i] as ProgressView;
+      const previous = before.progress[i];
+      if (
+        isSamePeriod &&
+        previous !== undefined &&
+        previous.id === current.id &&
+        previous.match === current.match &&
+        previous.next === current.next
+      )
+        continue;
+      const hasDecreased = isSamePeriod && previous !== undefined && previous.id === current.id && current.match < previous.match;
+      if (hasDecreased || current.match >= current.next || current.inflight > this.maxInflight || !this.isMatchCorrect(after, current)) {
+        this.report('true-progress', [after.id, current.id], after.term, current.match);
       }
     }
   }
 
-  /** A follower that has gone on to a newer term may since have lost what it had acknowledged in this one. */
+  /**
+   * Returns whether the follower durably has the leader's entry at `match`. A follower in a newer term is exempt, because it may have
+   * replaced that entry since.
+   */
   private isMatchCorrect(leader: NodeView, { id, match }: ProgressView): boolean {
     const peer = this.viewOf(id);
     if (match === 0 || peer === undefined || peer.term > leader.term) return true;
     if (isExcused(peer) || peer.health === 'stopped') return true;
-    // It believes it of an earlier member there, whose removal it has not applied yet.
+    // The progress may describe an earlier replica on that node, whose removal the leader has not applied yet.
     if (peer.member !== undefined && leader.member?.info?.members.every(([node, life]) => node !== id || life !== peer.member?.life))
       return true;
     if (peer.durable.last.index < match) return false;
@@ -49,7 +62,10 @@ export class ProgressMonitor extends Monitor {
   }
 }
 
-/** From is the sender, but where a request is passed on for another; entries follow one another, with terms that never fall. */
+/**
+ * Checks a message's term and sender, which a forwarded request may leave as they were. Entries must have consecutive indexes and terms
+ * that never decrease.
+ */
 function isWellFormed(node: NodeView, { type, from, term, logTerm, index, entries }: Message): boolean {
   if (type === 'MsgProp' || type === 'MsgReadIndex' || type === 'gRPC') return term === 0;
   if (term === 0 || (from !== node.id && type !== 'MsgTransferLeader')) return false;

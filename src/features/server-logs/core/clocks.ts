@@ -19,11 +19,11 @@ interface Offset {
   readonly error: Micros;
 }
 
-const QUARTER = 15 * MINUTE;
+const QUARTER_HOUR = 15 * MINUTE;
 /** Synchronized clocks differ by up to this much, so a smaller offset is not corrected. */
-const RIGHT = 10 * MILLISECOND;
+const SYNCED_TOLERANCE = 10 * MILLISECOND;
 /** The longest time that is assumed to pass between two members learning of the same leader. */
-const GUESS = 10 * SECOND;
+const ZONE_TOLERANCE = 10 * SECOND;
 
 /** Returns each member's clock, in the order of `members.all`. */
 export function clocksOf(members: Members): readonly Clock[] {
@@ -37,8 +37,8 @@ export function clocksOf(members: Members): readonly Clock[] {
     // are preferred.
     const zoned = group.filter(({ member }) => members.all[member]?.hasZone);
     const sorted = [...(zoned.length > 0 ? zoned : group)].sort((a, b) => a.ahead - b.ahead);
-    const middle = sorted[Math.floor((sorted.length - 1) / 2)]?.member ?? first;
-    for (const { member, ahead, error } of reachedFrom(middle, members.all.length, offsets)) {
+    const median = sorted[Math.floor((sorted.length - 1) / 2)]?.member ?? first;
+    for (const { member, ahead, error } of reachedFrom(median, members.all.length, offsets)) {
       clocks[member] = clockOf(ahead, error);
       open.delete(member);
     }
@@ -48,8 +48,8 @@ export function clocksOf(members: Members): readonly Clock[] {
 
 function clockOf(ahead: Micros, error: Micros): Clock {
   // An offset that is smaller than its error may really be zero.
-  if (Math.abs(ahead) <= Math.max(error, RIGHT)) return { ahead: 0, error, zone: 0 };
-  const zone = QUARTER * Math.round(ahead / QUARTER);
+  if (Math.abs(ahead) <= Math.max(error, SYNCED_TOLERANCE)) return { ahead: 0, error, zone: 0 };
+  const zone = QUARTER_HOUR * Math.round(ahead / QUARTER_HOUR);
   return { ahead: Math.abs(ahead - zone) <= error ? zone : ahead, error, zone };
 }
 
@@ -92,9 +92,9 @@ function offsetsBetween(members: Members): ReadonlyMap<string, Offset> {
     offsets.set(`${to} ${from}`, { ahead: -ahead, error });
   };
   const lines = linesOfVotes(members);
-  for (const [question, asked] of lines.asked) {
-    const answered = lines.answered.get(question);
-    const heard = lines.heard.get(question);
+  for (const [exchange, asked] of lines.asked) {
+    const answered = lines.answered.get(exchange);
+    const heard = lines.heard.get(exchange);
     const from = members.of(asked?.by ?? '');
     const to = members.of(answered?.by ?? '');
     if (!asked || !answered || !heard || from === undefined || to === undefined) continue;
@@ -103,7 +103,7 @@ function offsetsBetween(members: Members): ReadonlyMap<string, Offset> {
     const most = answered.at + answered.precision - asked.at;
     note(numberOf.get(from) ?? 0, numberOf.get(to) ?? 0, { ahead: (least + most) / 2, error: (most - least) / 2 });
   }
-  for (const [from, to, zone] of zonesBetween(members)) note(from, to, { ahead: zone, error: GUESS });
+  for (const [from, to, zone] of zonesBetween(members)) note(from, to, { ahead: zone, error: ZONE_TOLERANCE });
   return offsets;
 }
 
@@ -124,14 +124,16 @@ function zonesBetween({ all }: Members): readonly (readonly [from: number, to: n
     all.flatMap((other, to) => {
       if (from === to || (one.hasZone && other.hasZone)) return [];
       const apart = [...(times[from] ?? [])].flatMap(([leader, at]) => (times[to]?.get(leader) ?? Number.NaN) - at);
-      const zone = apart.map((by) => QUARTER * Math.round(by / QUARTER)).find((near, i) => Math.abs(near - (apart[i] ?? 0)) < GUESS);
+      const zone = apart
+        .map((by) => QUARTER_HOUR * Math.round(by / QUARTER_HOUR))
+        .find((near, i) => Math.abs(near - (apart[i] ?? 0)) < ZONE_TOLERANCE);
       return zone === undefined ? [] : [[from, to, zone] as const];
     }),
   );
 }
 
 /** The most vote responses that are examined in one history of a member. The offset is assumed to be constant, so more add little. */
-const ENOUGH = 20_000;
+const MAX_RESPONSES = 20_000;
 
 type Lines = ReadonlyMap<string, Fact | null>;
 
@@ -142,30 +144,30 @@ type Lines = ReadonlyMap<string, Fact | null>;
 function linesOfVotes({ all }: Members): { readonly asked: Lines; readonly answered: Lines; readonly heard: Lines } {
   const heard = new Map<string, Fact | null>();
   const [asked, answered] = [new Map<string, Fact | null>(), new Map<string, Fact | null>()];
-  const note = (lines: Map<string, Fact | null>, question: string, fact: Fact) => lines.set(question, lines.has(question) ? null : fact);
+  const note = (lines: Map<string, Fact | null>, exchange: string, fact: Fact) => lines.set(exchange, lines.has(exchange) ? null : fact);
   // Terms repeat after a restore.
   const histories = all.flatMap((member) => historiesOf(member).map((facts, history) => ({ facts, history })));
   for (const { facts, history } of histories) {
-    let left = ENOUGH;
+    let left = MAX_RESPONSES;
     for (const fact of facts) {
       if (left === 0) break;
       if (fact.type !== 'heard' || fact.by === undefined || fact.from === fact.by) continue;
-      note(heard, questionOf(fact, fact.by, history), fact);
+      note(heard, exchangeKey(fact, fact.by, history), fact);
       left -= 1;
     }
   }
   for (const { facts, history } of histories) {
     for (const fact of facts) {
       if (fact.by === undefined || (fact.type !== 'asked' && fact.type !== 'answered')) continue;
-      const question = questionOf(fact, fact.by, history);
+      const exchange = exchangeKey(fact, fact.by, history);
       // Keep only answered requests, because an isolated member may log millions of others.
-      if (heard.has(question)) note(fact.type === 'asked' ? asked : answered, question, fact);
+      if (heard.has(exchange)) note(fact.type === 'asked' ? asked : answered, exchange, fact);
     }
   }
   return { asked, answered, heard };
 }
 
-function questionOf(fact: FactOf<'asked' | 'answered' | 'heard'>, by: MemberId, history: number): string {
+function exchangeKey(fact: FactOf<'asked' | 'answered' | 'heard'>, by: MemberId, history: number): string {
   const [candidate, voter] = fact.type === 'answered' ? [fact.candidate, by] : [by, fact.type === 'asked' ? fact.to : fact.from];
   return `${candidate} ${voter} ${fact.term} ${fact.pre} ${history}`;
 }

@@ -14,7 +14,7 @@ const ENDINGS = new Set<Fact['type']>(['removed-for-good', 'fatal', 'out-of-rang
 
 /** Returns, for each member, the lines that its peers logged about their connections to it, in time order. */
 export function connectionEventsOf(members: Members): ReadonlyMap<Member, readonly ConnectionEvent[]> {
-  const seen = new Map<Member, ConnectionEvent[]>(members.all.map((member) => [member, []]));
+  const events = new Map<Member, ConnectionEvent[]>(members.all.map((member) => [member, []]));
   for (const writer of members.all) {
     const ends = writer.facts.filter(({ type }) => ENDINGS.has(type));
     for (const fact of writer.facts) {
@@ -22,11 +22,11 @@ export function connectionEventsOf(members: Members): ReadonlyMap<Member, readon
       // A writer that is shutting down loses all its connections, which says nothing about its peers.
       if (between(ends, fact.at - SECOND, fact.at + SECOND, ({ at }) => at).length > 0) continue;
       const peer = members.of(fact.peer);
-      if (peer !== undefined && peer !== writer) seen.get(peer)?.push({ writer, fact });
+      if (peer !== undefined && peer !== writer) events.get(peer)?.push({ writer, fact });
     }
   }
-  for (const list of seen.values()) list.sort((a, b) => a.fact.at - b.fact.at);
-  return seen;
+  for (const list of events.values()) list.sort((a, b) => a.fact.at - b.fact.at);
+  return events;
 }
 
 /** Updates the list of connections that were closed from the member's side and not reopened, given the next event. */
@@ -43,16 +43,16 @@ export function closedAfter(closed: readonly ConnectionEvent[], next: Connection
  * Returns whether most of the peers that were still running saw the member close its connections. One peer is not enough, because it may
  * have been removed or have closed the connection itself.
  */
-export function isGone(closed: readonly ConnectionEvent[], seen: readonly ConnectionEvent[]): boolean {
+export function isGone(closed: readonly ConnectionEvent[], events: readonly ConnectionEvent[]): boolean {
   const at = closed[0]?.fact.at;
   if (at === undefined) return false;
   const ended = closed.filter(({ fact }) => fact.type === 'link-lost' && fact.why === 'ended');
-  const witnesses = [...new Set(seen.map(({ writer }) => writer))].filter((writer) => goesOn(writer, at));
+  const witnesses = [...new Set(events.map(({ writer }) => writer))].filter((writer) => isRunningAt(writer, at));
   return 2 * new Set(ended.map(({ writer }) => writer)).size > witnesses.length;
 }
 
 /** Returns whether the writer's process was still running at `at`. It was not if its next lines belong to a start or an exit. */
-function goesOn({ facts, moments }: Member, at: Micros): boolean {
+function isRunningAt({ facts, moments }: Member, at: Micros): boolean {
   const next = firstFrom(moments, at, (moment) => moment);
   if (next === undefined) return moments.length === 0;
   const fact = firstFrom(facts, at, (each) => each.at);

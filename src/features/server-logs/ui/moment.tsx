@@ -1,4 +1,4 @@
-/** Times in sentences: each leads to its moment on the stage. */
+/** Turns a time in a sentence into a button that shows that moment on the stage. */
 import type { ReactNode } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import type { Micros, Place, Report } from '../core/index.ts';
@@ -30,7 +30,7 @@ interface WithMomentsProps {
   readonly report: Report;
 }
 
-/** A number and its unit stay on one line. */
+/** Matches the space between a number and its unit, which must not break. */
 const UNIT = /(\d) (?=(?:ms|s|min|h)\b)/g;
 
 /** Keeps each command-line flag on one line: a browser would break it at its hyphens. */
@@ -47,12 +47,13 @@ export function withWholeFlags(text: string): ReactNode {
   );
 }
 
+/** Renders a sentence, with the first mention of the time `at` as a button. */
 export function WithMoments({ text, at, line, report }: WithMomentsProps) {
   const time = clockOf(report)(at);
   const [before = '', ...after] = text.split(time);
   if (after.length === 0) return withWholeFlags(text);
   const rest = after.join(time);
-  // A comma does not begin a line.
+  // Keep following punctuation with the button, so that it cannot begin a line.
   const mark = /^[,;.，；。]/.exec(rest)?.[0] ?? '';
   return (
     <>

@@ -34,7 +34,7 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
   const height = LEADING + GAP + LANE * lanes.length;
   const title = (who: string, { is, from, to }: Bar) =>
     words.span(memberName(text, who), is === 'none' ? words.none : words.is[is], clock(from), clock(to));
-  const leads = ({ is, leader = '', from, to, durationRange, width: room }: Bar) => {
+  const leaderLabel = ({ is, leader = '', from, to, durationRange, width: room }: Bar) => {
     const lasted = lengthText(text, to - from, durationRange);
     // Without the members' rows there is no key, so a narrow bar must say what it is.
     const shorter = lanes.length === 0 ? [words.none, words.noneBriefly] : [lasted];
@@ -70,7 +70,7 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
                   <title>{title(bar.leader ?? words.leader, bar)}</title>
                 </rect>
                 <text x={bar.x + bar.width / 2} y={LEADING / 2}>
-                  {leads(bar)}
+                  {leaderLabel(bar)}
                 </text>
               </g>
             ))}

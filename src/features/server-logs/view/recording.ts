@@ -12,10 +12,10 @@ export function frameText(
   return text.serverLogs.sentences([says, ...then].map((each) => capitalized(text, sentenceOf(text, each))));
 }
 
-function sentenceOf(text: IncidentText, said: StepDescription): string {
+function sentenceOf(text: IncidentText, description: StepDescription): string {
   const { line, trace, event, entries } = text.serverLogs;
-  const { what, term, first = 0, last = 0 } = said;
-  const [who, other] = [memberName(text, said.who), memberName(text, said.other)];
+  const { what, term, first = 0, last = 0 } = description;
+  const [who, other] = [memberName(text, description.who), memberName(text, description.other)];
   if (what === 'started') return event.started(who);
   if (what in event.ended) return event.ended[what as keyof typeof event.ended](who);
   if (what in trace) return trace[what as keyof typeof trace](who, other, entries(first, last), last);

@@ -33,7 +33,7 @@ export interface TimelineDrawing {
 }
 
 /** The width in pixels that each interval between two changes gets at least, if there is room. */
-const LEAST = 10;
+const MIN_INTERVAL_WIDTH = 10;
 /** Bars that are narrower than this many pixels are not drawn. */
 const THINNEST = 0.7;
 /** The share of the width to which a long quiet period is compressed, approximately. */
@@ -50,8 +50,8 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
   const about =
     main === undefined ? [] : [main.onset ?? main.from, main.to ?? main.from].map((at) => Math.min(Math.max(at, report.from), report.to));
   const alarms = report.events.flatMap((event) => (event.type === 'alarm' ? [event] : []));
-  const turns = [...about, ...alarms.map(({ at }) => at), ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
-  const axis = axisOf(report, turns, width);
+  const keyTimes = [...about, ...alarms.map(({ at }) => at), ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
+  const axis = axisOf(report, keyTimes, width);
   const bar = ({ from, to }: Pick<Span, 'from' | 'to'>): Omit<Bar, 'is'> => ({ x: axis(from), width: axis(to) - axis(from), from, to });
   const laneOf = (member: string): number => members.findIndex(({ label }) => label === member);
   const leadingBars = leading.map(
@@ -77,7 +77,7 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
       return side.map((label) => ({ ...span, peer, lane: laneOf(label) })).filter(({ lane }) => lane >= 0);
     }),
     alarms: alarms.map(({ at, alarm, member }) => ({ x: axis(at), lane: Math.max(0, laneOf(member)), at, alarm })),
-    ticks: ticksOf(report, axis, turns, width),
+    ticks: ticksOf(report, axis, keyTimes, width),
     breaks: breaksOf(axis),
     xOf: axis,
     momentAt: axis.invert,
@@ -87,10 +87,10 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
 type Axis = ScaleLinear<number, number>;
 
 /** Maps time to pixels, linearly between each two moments at which something changes. */
-function axisOf({ from, to, members }: Report, turns: readonly Micros[], width: number): Axis {
+function axisOf({ from, to, members }: Report, keyTimes: readonly Micros[], width: number): Axis {
   if (to <= from) return scaleLinear([from, from], [0, 0]);
   const changes = members.flatMap(({ spans }) => spans.map((span) => span.from));
-  const all = [...new Set([from, to, ...turns, ...changes])].filter((at) => at >= from && at <= to).sort((a, b) => a - b);
+  const all = [...new Set([from, to, ...keyTimes, ...changes])].filter((at) => at >= from && at <= to).sort((a, b) => a - b);
   const every = Math.ceil(all.length / MOST_MOMENTS);
   const moments = all.filter((_, i) => i % every === 0 || i === all.length - 1);
   const gaps = pairs(moments, (a, b) => b - a);
@@ -99,16 +99,16 @@ function axisOf({ from, to, members }: Report, turns: readonly Micros[], width: 
     const most = MOST_QUIET * sum(weights);
     weights = gaps.map((gap) => Math.min(gap, Math.max(most, 1)));
   }
-  const least = Math.min(LEAST, width / 3 / Math.max(1, gaps.length));
+  const least = Math.min(MIN_INTERVAL_WIDTH, width / 3 / Math.max(1, gaps.length));
   const scale = (width - least * gaps.length) / Math.max(1, sum(weights));
   return scaleLinear(moments, [0, ...cumsum(weights, (weight) => least + weight * scale)]).clamp(true);
 }
 
 /** Returns time labels that do not overlap. The given times have priority over the timeline's start and end. */
-function ticksOf(report: Report, axis: Axis, turns: readonly Micros[], width: number): TimelineDrawing['ticks'] {
+function ticksOf(report: Report, axis: Axis, keyTimes: readonly Micros[], width: number): TimelineDrawing['ticks'] {
   const clock = clockOf(report);
   const ticks: { readonly x: number; readonly text: string }[] = [];
-  for (const at of [...turns, report.from, report.to]) {
+  for (const at of [...keyTimes, report.from, report.to]) {
     const text = clock(at);
     const room = text.length > 8 ? TICK_WITH_DAY : TICK;
     const x = Math.min(Math.max(axis(at), room / 2), width - room / 2);
@@ -123,7 +123,7 @@ function breaksOf(axis: Axis): readonly number[] {
     return { middle: axis(from) + width / 2, pace: (to - from) / width, width };
   });
   const usual = gaps.map(({ pace }) => pace).sort((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0;
-  return gaps.filter(({ pace, width }) => pace > 4 * usual && width > 2 * LEAST).map(({ middle }) => middle);
+  return gaps.filter(({ pace, width }) => pace > 4 * usual && width > 2 * MIN_INTERVAL_WIDTH).map(({ middle }) => middle);
 }
 
 /** False if the lines show no role, leader, partition or alarm, so that the timeline would be empty. */

@@ -25,18 +25,18 @@ type Campaign = FactOf<'campaign'>;
 /** A voter logs a vote request within this time of the campaign. */
 const AT_ONCE = SECOND;
 /** The fewest consecutive campaigns that count as a series. */
-const ROW = 3;
+const MIN_SERIES = 3;
 /** The most campaigns whose responses are quoted as proof. */
 const MOST_PROOF = 10;
 
 /** Returns the member's series of campaigns. A series ends when the member restarts or follows a leader. */
-function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[])[] {
-  const rows: Campaign[][] = [[]];
+function seriesOf(run: ObservedRun, member: Member): readonly (readonly Campaign[])[] {
+  const allSeries: Campaign[][] = [[]];
   let followed: Member | undefined;
   for (const fact of member.facts) {
     if (fact.type === 'raft-start' || (fact.type === 'follows' && fact.leader !== undefined)) {
       followed = fact.type === 'follows' ? run.members.of(fact.leader ?? '') : undefined;
-      if (rows.at(-1)?.length !== 0) rows.push([]);
+      if (allSeries.at(-1)?.length !== 0) allSeries.push([]);
     }
     if (fact.type === 'follows' && fact.leader === undefined) followed ??= run.members.of(fact.was ?? '');
     if (fact.type !== 'campaign' || fact.at < run.settledAt) continue;
@@ -46,9 +46,9 @@ function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[]
     const wasLeader = (leader ?? followed) === member;
     const followedOldLeader = leader !== undefined && followed !== undefined && followed !== leader;
     if (isLeaderless || wasLeader || followedOldLeader) continue;
-    rows.at(-1)?.push(fact);
+    allSeries.at(-1)?.push(fact);
   }
-  return rows.filter((row) => row.length >= ROW);
+  return allSeries.filter((series) => series.length >= MIN_SERIES);
 }
 
 /** Returns, for a campaign, the last line of each voter that ignored the request because it had a leader. */
@@ -59,7 +59,7 @@ function refusalsOf(run: ObservedRun, member: Member): Refusals {
   return ({ at }) => new Map(between(all, at - AT_ONCE, at + AT_ONCE, ({ fact }) => fact.at).map((answer) => [answer.member, answer.fact]));
 }
 
-interface InVain {
+interface FailedSeries {
   readonly member: Member;
   readonly row: readonly Campaign[];
   readonly from: Micros;
@@ -76,43 +76,43 @@ export function failedCampaigns(run: ObservedRun, found: readonly Finding[], isH
   if (explains(found, 'cluster-id-mismatch', 'tls-refused')) return undefined;
   // Campaigns during a stall of the leader do not show that the candidate is cut off.
   const stall = found.find(({ code }) => code === 'leader-stalled');
-  const rows = run.members.all.flatMap((member) => {
+  const allSeries = run.members.all.flatMap((member) => {
     const refusals = refusalsOf(run, member);
-    return rowsOf(run, member).flatMap((row): readonly InVain[] => {
-      const [first, last] = [row[0], row.at(-1)];
+    return seriesOf(run, member).flatMap((series): readonly FailedSeries[] => {
+      const [first, last] = [series[0], series.at(-1)];
       if (first === undefined || last === undefined) return [];
       if (stall?.to !== undefined && first.at > stall.from && first.at < stall.to) return [];
       const others = votersAt(run, first.at).filter((voter) => voter !== member && isAlive(run, voter, first.at));
-      const heardBy = row.map((campaign) => refusals(campaign).size);
-      const isMost = (least: number) => 2 * heardBy.filter((count) => count >= least).length > row.length;
+      const heardBy = series.map((campaign) => refusals(campaign).size);
+      const isMost = (least: number) => 2 * heardBy.filter((count) => count >= least).length > series.length;
       if (isMost(Math.max(1, others.length))) return [];
-      const troubles = linkTroubles(run, member, first.at - NOTICED, last.at + NOTICED);
+      const troubles = linkTroubles(run, member, first.at - LOGGED_WITHIN, last.at + LOGGED_WITHIN);
       const unreached = new Set(troubles.flatMap(({ peer, fact: { why } }) => (why === 'silence' || why === 'unreachable' ? [peer] : [])));
       const leader = leaderAt(run, first.at);
       const isComplete = others.every((other) => hasLogAt(run, other, first.at));
-      if (leader === undefined && !isComplete && !looksCutOff(run, found, member, row, unreached)) return [];
+      if (leader === undefined && !isComplete && !looksCutOff(run, found, member, series, unreached)) return [];
       // If a voter's log is missing, only the member's own connection errors distinguish one cut link from isolation.
       const isOneLink =
         isMost(1) || (!isComplete && unreached.size === 1 && others.length > 1 && (leader === undefined || unreached.has(leader)));
       const isLikely = !isComplete || (leader === undefined && !others.every((other) => covers(other, first.at, last.at)));
-      return isOneLink === isHeard ? [{ member, row, from: first.at, to: last.at, isLikely }] : [];
+      return isOneLink === isHeard ? [{ member, row: series, from: first.at, to: last.at, isLikely }] : [];
     });
   });
-  const [first] = rows;
+  const [first] = allSeries;
   if (first === undefined) return undefined;
   // Members whose series overlap were cut off together.
-  const same = isHeard ? [first] : rows.filter(({ from, to }) => from < first.to && to > first.from);
+  const same = isHeard ? [first] : allSeries.filter(({ from, to }) => from < first.to && to > first.from);
   const members = [...new Set(same.map(({ member }) => member)), ...(isHeard ? listed(leaderAt(run, first.from)) : [])];
-  const ends = same.flatMap(({ row }) => [row[0], row.at(-1)]).filter((campaign) => campaign !== undefined);
+  const ends = same.flatMap(({ row: series }) => [series[0], series.at(-1)]).filter((campaign) => campaign !== undefined);
   const refusals = refusalsOf(run, first.member);
   const proof = [...ends, ...first.row.slice(0, MOST_PROOF).flatMap((campaign) => [...refusals(campaign).values()])];
-  const count = rows.filter(({ member }) => member === first.member).length;
+  const count = allSeries.filter(({ member }) => member === first.member).length;
   const onset = silenceBefore(run, first.member, first.from);
   return { from: first.from, onset, to: first.to, members, count, isLikely: first.isLikely, proof };
 }
 
 /** A lost connection is logged within this time. */
-const NOTICED = 10 * SECOND;
+const LOGGED_WITHIN = 10 * SECOND;
 
 /**
  * Returns whether the member's own log points to a fault of its network: no peer answers it, and either its connections time out or it lost
@@ -122,11 +122,11 @@ function looksCutOff(
   run: ObservedRun,
   found: readonly Finding[],
   member: Member,
-  row: readonly Campaign[],
+  series: readonly Campaign[],
   unreached: ReadonlySet<Member>,
 ): boolean {
   // When the network heals, answers to earlier requests arrive.
-  const [from = 0, to = from] = [row[0]?.at, row[ROW - 1]?.at];
+  const [from = 0, to = from] = [series[0]?.at, series[MIN_SERIES - 1]?.at];
   if (explains(found, 'quorum-lost', 'leader-died', 'disk-stalled')) return false;
   if (endedPeers(run, member, from, to).size > 0) return false;
   const own = between(member.facts, from - AT_ONCE, to, ({ at }) => at);

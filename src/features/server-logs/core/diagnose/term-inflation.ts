@@ -14,11 +14,11 @@ export const termInflation: Diagnosis = (run, found) => {
     const answers = between(written(run, 'answered'), fact.at - MINUTE, fact.at, (answer) => answer.fact.at);
     const refused = answers.filter((answer) => answer.fact.answer === 'ignored' && run.members.of(answer.fact.candidate) === by);
     // During a stall or a loss of the quorum, the others raise their terms for a good reason.
-    const isStill = found.some(
+    const isDuringStall = found.some(
       ({ code, members, from, to = from }) =>
         (code === 'leader-stalled' || code === 'quorum-lost') && members.includes(member) && fact.at > from && fact.at < to + SECOND,
     );
-    if (isStill) continue;
+    if (isDuringStall) continue;
     if (isLongAway(run, fact) && leads(member, fact))
       return {
         from: fact.at,

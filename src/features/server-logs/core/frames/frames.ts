@@ -46,7 +46,7 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
   const begin = steps[0]?.at ?? 0;
   const middle = steps.findIndex(({ at }) => at >= around);
   const first = Math.max(0, Math.min((middle < 0 ? steps.length : middle) - (most >> 1), steps.length - most));
-  let nodes = nodesAtFirst(run);
+  let nodes = initialNodes(run);
   let flights: readonly Flight[] = [];
   let sent = 0;
   let time = 0;
@@ -66,13 +66,13 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
     const arrived = ends && flights.find(({ id }) => id === ends.id);
     const left = flights.filter((flight) => flight !== arrived && (flight.status !== 'lost' || flight.due > time));
     if (left.length < flights.length) flights = left;
-    for (const way of sends ?? NONE) {
+    for (const message of sends ?? NONE) {
       sent += 1;
-      way.id = sent;
-      const { sentAt, due } = way.flight;
+      message.id = sent;
+      const { sentAt, due } = message.flight;
       flights = [
         ...flights.slice(1 - MOST_FLIGHTS),
-        { ...way.flight, id: sent, sentAt: time, due: time + Math.max(0, due - sentAt), sentIn: frames.length },
+        { ...message.flight, id: sent, sentAt: time, due: time + Math.max(0, due - sentAt), sentIn: frames.length },
       ];
     }
     const changes = [{ node, change }, about].filter((each) => each?.change !== undefined);
@@ -88,7 +88,7 @@ export function observedFrames(run: ObservedRun, around = Number.NEGATIVE_INFINI
 
 const NONE: readonly never[] = [];
 
-function nodesAtFirst(run: ObservedRun): readonly NodeView[] {
+function initialNodes(run: ObservedRun): readonly NodeView[] {
   const shown = shownMembers(run);
   const voters = shown.flatMap((member, i) => (run.voters[0]?.voters.has(member) ? i + 1 : []));
   return shown.map((_, i) => {

@@ -131,13 +131,13 @@ class LineStepBuilder {
         note(asked, {});
         continue;
       }
-      const there = this.#messageBetween(request, asked, answered);
-      note(asked, { sends: [there] });
-      note(answered, { ends: there });
+      const requestMessage = this.#messageBetween(request, asked, answered);
+      note(asked, { sends: [requestMessage] });
+      note(answered, { ends: requestMessage });
       if (heard === undefined) continue;
-      const back = this.#messageBetween(request, answered, heard);
-      note(answered, { sends: [back] });
-      note(heard, { ends: back });
+      const responseMessage = this.#messageBetween(request, answered, heard);
+      note(answered, { sends: [responseMessage] });
+      note(heard, { ends: responseMessage });
     }
     return messages;
   }

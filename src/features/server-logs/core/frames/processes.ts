@@ -15,9 +15,9 @@ export function processStepsOf(run: ObservedRun, member: Member, node: NodeId): 
   // A member that already led when the logs begin starts as the leader.
   const led = first?.from === Number.NEGATIVE_INFINITY && first.leader === member;
   return lifetimes.flatMap((lifetime, i) => {
-    const isOld = lifetime.from === Number.NEGATIVE_INFINITY;
-    const start = startOf(member, node, isOld ? { ...lifetime, from: begin } : lifetime, i);
-    return [...start.map((step) => (isOld && led ? leading(step) : step)), ...endOf(member, node, lifetime)];
+    const predatesLogs = lifetime.from === Number.NEGATIVE_INFINITY;
+    const start = startOf(member, node, predatesLogs ? { ...lifetime, from: begin } : lifetime, i);
+    return [...start.map((step) => (predatesLogs && led ? leading(step) : step)), ...endOf(member, node, lifetime)];
   });
 }
 
@@ -25,11 +25,11 @@ function leading(step: LogStep): LogStep {
   return { ...step, change: (view) => ({ ...step.change?.(view), state: 'StateLeader' }) };
 }
 
-function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: ProcessLifetime, place: number): readonly LogStep[] {
+function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: ProcessLifetime, index: number): readonly LogStep[] {
   const says = (what: StepDescription['what']): StepDescription => ({ what, who: label, other: '', term: 0 });
   // The peers have reconnected to the member, but its state is unknown, so it is shown as a node that never started.
   if (files.length === 0) {
-    return place === 0
+    return index === 0
       ? []
       : [{ at: from, node, line: undefined, says: says('started'), change: () => ({ health: 'down', incarnation: 0 }) }];
   }
@@ -44,7 +44,7 @@ function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: P
     votes: [],
   });
   const event: FrameEvent =
-    place === 0 ? { type: 'boot', node } : { type: 'command', node, command: { type: 'restart', node }, note: undefined };
+    index === 0 ? { type: 'boot', node } : { type: 'command', node, command: { type: 'restart', node }, note: undefined };
   return [{ at: from, node, line: first && placeOf(first), says: says(isStart(facts) ? 'started' : 'begin'), event, change }];
 }
 

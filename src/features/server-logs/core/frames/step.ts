@@ -83,17 +83,17 @@ export function inCausalOrder(lists: readonly (readonly LogStep[])[]): readonly 
   for (;;) {
     let best: LogStep | undefined;
     let from = 0;
-    let isBestFree = false;
+    let isBestReady = false;
     for (const [i, list] of lists.entries()) {
       const step = list[next[i] ?? 0];
       if (step === undefined) continue;
-      const isFree = step.ends === undefined || sent.has(step.ends);
-      const isBetter = best === undefined || (isFree === isBestFree ? step.at < best.at : isFree);
-      if (isBetter) [best, from, isBestFree] = [step, i, isFree];
+      const isReady = step.ends === undefined || sent.has(step.ends);
+      const isBetter = best === undefined || (isReady === isBestReady ? step.at < best.at : isReady);
+      if (isBetter) [best, from, isBestReady] = [step, i, isReady];
     }
     if (best === undefined) return steps;
     next[from] = (next[from] ?? 0) + 1;
-    for (const way of best.sends ?? []) sent.add(way);
+    for (const sentMessage of best.sends ?? []) sent.add(sentMessage);
     steps.push(best);
   }
 }

@@ -12,26 +12,26 @@ const BEFORE_PROPOSED = new Set([...PROPOSED, 'BecomeLeader']);
 
 /** Returns the groups, ordered by their first lines. */
 export function groupTraceLines(lines: readonly TracedLine[]): readonly TraceGroup[] {
-  const acts: TraceGroup[] = [];
+  const groups: TraceGroup[] = [];
   const open = new Map<MemberId, [TracedLine, ...TracedLine[]]>();
   for (const line of lines) {
-    let act = open.get(line.by);
-    if (act === undefined || begins(line, act)) {
-      act = [line];
-      acts.push(act);
-      open.set(line.by, act);
-    } else act.push(line);
+    let group = open.get(line.by);
+    if (group === undefined || startsGroup(line, group)) {
+      group = [line];
+      groups.push(group);
+      open.set(line.by, group);
+    } else group.push(line);
     // A Ready hands over the step's results, so the node's next line has a new trigger.
     if (line.name === 'Ready') open.delete(line.by);
   }
-  return acts;
+  return groups;
 }
 
 /** The longest gap between two lines of one call into Raft. */
 const AT_ONCE = 20 * MILLISECOND;
 
-function begins({ name, message, at }: TracedLine, act: TraceGroup): boolean {
-  const [head, last] = [act[0], act.at(-1) ?? act[0]];
+function startsGroup({ name, message, at }: TracedLine, group: TraceGroup): boolean {
+  const [head, last] = [group[0], group.at(-1) ?? group[0]];
   if (at > last.at + AT_ONCE && name !== 'Ready') return true;
   if (name.startsWith('Receive') || name === 'InitState' || name === 'BecomeCandidate') return true;
   if (message?.type === 'MsgHeartbeat') return last.message?.type !== 'MsgHeartbeat';

@@ -7,7 +7,7 @@ import { emptyLog, entryAt, foldLog, type LogView, lastIndexOf } from '#sim';
 import type { TracedMessage } from '../read/trace.ts';
 
 /** The most entries that are created at once. A log that grows by more, as at the start of a trace, is shown as a snapshot. */
-const MOST_OLD = 200;
+const MAX_NEW_ENTRIES = 200;
 /**
  * The most entries that are created, copied or compared for one trace, whose lines may claim any size. After that, only the lengths of the
  * logs are tracked.
@@ -75,7 +75,7 @@ export class TracedLogs {
     const log = this.of(node);
     const before = lastIndexOf(log);
     if (last === before) return;
-    if (last > before + MOST_OLD || last < log.snapshot.index || this.#budget <= 0)
+    if (last > before + MAX_NEW_ENTRIES || last < log.snapshot.index || this.#budget <= 0)
       this.#logs.set(node, { ...emptyLog(), snapshot: { term: 0, index: last } });
     else if (last < before) this.#fold(node, last + 1, []);
     else
@@ -97,5 +97,5 @@ export class TracedLogs {
 const entryOf = (index: Index, term: Term): Entry => ({ type: 'EntryNormal', index, term, data: undefined, typeSet: false });
 
 function entriesOf(log: LogView, from: Index, count: number): readonly Entry[] {
-  return Array.from({ length: Math.min(count, MOST_OLD) }, (_, i) => entryAt(log, from + i) ?? entryOf(from + i, 0));
+  return Array.from({ length: Math.min(count, MAX_NEW_ENTRIES) }, (_, i) => entryAt(log, from + i) ?? entryOf(from + i, 0));
 }

@@ -14,7 +14,7 @@ import { groupTraceLines, type TraceGroup } from './trace-groups.ts';
 import { TracedLogs } from './traced-logs.ts';
 
 /** How long a lost message stays visible. A trace does not say when it was lost. */
-const SEEN_LOST = 200 * MILLISECOND;
+const LOST_VISIBLE_FOR = 200 * MILLISECOND;
 
 export function stepsOfTrace(run: ObservedRun): readonly LogStep[] {
   const shown = shownMembers(run);
@@ -23,7 +23,7 @@ export function stepsOfTrace(run: ObservedRun): readonly LogStep[] {
   // A start within the trace has its own InitState line, so only processes that were already running need a step.
   const starts = lifetimes.map((own) => own.filter(({ says }) => says.what === 'begin'));
   const ends = lifetimes.map((own) => own.filter(({ says }) => says.what !== 'begin' && says.what !== 'started'));
-  return inCausalOrder([...starts, groupTraceLines(builder.lines).flatMap((act) => builder.stepOf(act) ?? []), ...ends]);
+  return inCausalOrder([...starts, groupTraceLines(builder.lines).flatMap((group) => builder.stepOf(group) ?? []), ...ends]);
 }
 
 class TraceStepBuilder {
@@ -50,21 +50,21 @@ class TraceStepBuilder {
   }
 
   /** Returns the step for a group, or undefined if it has no visible effect. Groups must be passed in order. */
-  stepOf(act: TraceGroup): LogStep | undefined {
-    const [head] = act;
+  stepOf(group: TraceGroup): LogStep | undefined {
+    const [head] = group;
     const node = this.#node(head.by);
-    const { state } = act.at(-1) ?? head;
+    const { state } = group.at(-1) ?? head;
     const before = this.#lastStates.get(node);
-    const log = this.#logAfter(node, act);
-    const sends = act.flatMap((line) => this.#messageSentBy(line) ?? []);
+    const log = this.#logAfter(node, group);
+    const sends = group.flatMap((line) => this.#messageSentBy(line) ?? []);
     const ends = this.#incoming.get(head);
-    const says = [...this.#describeCause(act, before?.last ?? 0), ...this.#describeOutcome(head.by, before, state)];
+    const says = [...this.#describeCause(group, before?.last ?? 0), ...this.#describeOutcome(head.by, before, state)];
     const isSame = before !== undefined && isEqual(before, state);
     this.#lastStates.set(node, state);
     const [first, ...then] = says;
     if (node === 0 || first === undefined || (isSame && sends.length === 0 && head.message === undefined)) return undefined;
-    const change = (view: NodeView) => ({ ...this.#view(view, act), log, stable: state.last });
-    const event = eventOf(node, act, before === undefined);
+    const change = (view: NodeView) => ({ ...this.#view(view, group), log, stable: state.last });
+    const event = eventOf(node, group, before === undefined);
     return { at: head.at, node, line: placeOf(head), says: first, then, event, change, sends, ends };
   }
 
@@ -76,14 +76,14 @@ class TraceStepBuilder {
     return this.#run.members.of(id)?.label ?? id;
   }
 
-  #logAfter(node: NodeId, act: TraceGroup): NodeView['log'] {
-    const [head] = act;
-    const { role, term, last } = (act.at(-1) ?? head).state;
+  #logAfter(node: NodeId, group: TraceGroup): NodeView['log'] {
+    const [head] = group;
+    const { role, term, last } = (group.at(-1) ?? head).state;
     const logs = this.#logs;
-    for (const { message } of act)
+    for (const { message } of group)
       if (message?.type === 'MsgVote' && message.from === head.by) logs.noteTerm(node, message.index, message.logTerm);
     const { message } = head;
-    const isRefused = act.some((line) => line !== head && line.message?.reject === true);
+    const isRefused = group.some((line) => line !== head && line.message?.reject === true);
     if (role === 'leader') logs.noteLeader(node, term, last);
     else if (message !== undefined && (message.type === 'MsgApp' || message.type === 'MsgSnap') && !isRefused)
       logs.noteReceived(node, message, last);
@@ -100,10 +100,10 @@ class TraceStepBuilder {
     if (to === undefined || to.files.length === 0) return undefined;
     const arrival = this.#arrivals.get(line);
     // A message that is sent just before the trace ends is still in flight, not lost.
-    const arrivedAt = arrival?.at ?? (at > this.#endTime - SEEN_LOST ? this.#endTime + SECOND : undefined);
-    const way = observedMessage(message.type, this.#fields(message), { sentAt: at, arrivedAt, seenFor: SEEN_LOST });
-    if (arrival !== undefined) this.#incoming.set(arrival, way);
-    return way;
+    const arrivedAt = arrival?.at ?? (at > this.#endTime - LOST_VISIBLE_FOR ? this.#endTime + SECOND : undefined);
+    const observed = observedMessage(message.type, this.#fields(message), { sentAt: at, arrivedAt, seenFor: LOST_VISIBLE_FOR });
+    if (arrival !== undefined) this.#incoming.set(arrival, observed);
+    return observed;
   }
 
   #fields({ type, from, to, entries, ...fields }: TracedMessage): Partial<Message> {
@@ -115,16 +115,16 @@ class TraceStepBuilder {
     return { ...ends, snapshot: { data: undefined, metadata: { confState, index: entries, term: 0 } } };
   }
 
-  #view({ incarnation, conf, votes, lead, term: known }: NodeView, act: TraceGroup): Partial<NodeView> {
-    const [head] = act;
-    const { state } = act.at(-1) ?? head;
+  #view({ incarnation, conf, votes, lead, term: known }: NodeView, group: TraceGroup): Partial<NodeView> {
+    const [head] = group;
+    const { state } = group.at(-1) ?? head;
     const { role, term, vote, commit, voters, outgoing } = state;
     const { message } = head;
     const nodes = (ids: readonly MemberId[]) => ids.flatMap((id) => this.#node(id) || []).sort((a, b) => a - b);
     const isHeard = message?.type === 'MsgVoteResp' && message.to === head.by && message.term === term;
     const from = this.#node(message?.from ?? '');
     const counted = isHeard ? [...votes.filter(({ id }) => id !== from), { id: from, granted: !message.reject }] : votes;
-    const isLed = message !== undefined && LEADERS.has(message.type) && message.to === head.by && message.term === term;
+    const isLed = message !== undefined && LEADER_MESSAGES.has(message.type) && message.to === head.by && message.term === term;
     const own = role === 'leader' ? this.#node(head.by) : role === 'follower' && term === known ? lead : 0;
     return {
       health: 'up',
@@ -194,7 +194,7 @@ class TraceStepBuilder {
 }
 
 const SENDS: Partial<Record<Message['type'], StepDescription['what']>> = { MsgHeartbeat: 'heartbeats', MsgApp: 'appends' };
-const LEADERS = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
+const LEADER_MESSAGES = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 function isEqual(a: TracedLine['state'], b: TracedLine['state']): boolean {
   const lists = ({ voters, outgoing }: TracedLine['state']) => `${voters} ${outgoing}`;
@@ -210,25 +210,25 @@ function eventOf(node: NodeId, [{ name, message, by }]: TraceGroup, isFirst: boo
 
 /** Pairs each line that sends a message with the line that receives it. */
 function arrivalsOf(lines: readonly TracedLine[]): ReadonlyMap<TracedLine, TracedLine> {
-  const underWay = new Map<string, readonly TracedLine[]>();
+  const inFlight = new Map<string, readonly TracedLine[]>();
   const arrivals = new Map<TracedLine, TracedLine>();
-  let usual = Number.POSITIVE_INFINITY;
+  let averageLatency = Number.POSITIVE_INFINITY;
   for (const line of lines) {
     const { message, by, at } = line;
     if (message === undefined || message.from === message.to) continue;
     const key = JSON.stringify(message);
-    const equal = underWay.get(key) ?? [];
+    const equal = inFlight.get(key) ?? [];
     if (message.from === by) {
-      underWay.set(key, [...equal.slice(-MOST_EQUAL), line]);
+      inFlight.set(key, [...equal.slice(-MOST_EQUAL), line]);
       continue;
     }
     // Heartbeats are identical, so match the oldest one that is not long overdue. Older ones count as lost.
-    const place = equal.findIndex((sent, i) => i === equal.length - 1 || at - sent.at <= MUCH_LONGER * usual);
+    const place = equal.findIndex((sent, i) => i === equal.length - 1 || at - sent.at <= MUCH_LONGER * averageLatency);
     const sent = equal[place];
     if (sent === undefined) continue;
     arrivals.set(sent, line);
-    underWay.set(key, equal.slice(place + 1));
-    if (equal.length === 1) usual = Number.isFinite(usual) ? (7 * usual + at - sent.at) / 8 : at - sent.at;
+    inFlight.set(key, equal.slice(place + 1));
+    if (equal.length === 1) averageLatency = Number.isFinite(averageLatency) ? (7 * averageLatency + at - sent.at) / 8 : at - sent.at;
   }
   return arrivals;
 }

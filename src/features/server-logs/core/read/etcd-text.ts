@@ -77,7 +77,7 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
 ];
 
 /** Matches a line that gives the writer's own ID, such as `starting member 118dbe2082688029 in cluster 71bfcdeeaf211f5e`. */
-const ITSELF = /^(?:re)?starting member ([0-9a-f]{1,16}) in cluster /;
+const OWN_ID = /^(?:re)?starting member ([0-9a-f]{1,16}) in cluster /;
 
 /** The prefixes of the messages that this module reads. */
 export const TEXT_BEGINNINGS: readonly string[] = [
@@ -90,8 +90,8 @@ export const TEXT_BEGINNINGS: readonly string[] = [
 
 /** Returns the statements of a message. Most messages have none. */
 export function textStatements(message: string, isFatal: boolean): readonly AttributedStatement[] {
-  const itself = message.includes('starting member ') ? ITSELF.exec(message) : null;
-  if (itself !== null) return [{ by: itself[1], says: { type: 'boot', sign: 'member' } }];
+  const ownId = message.includes('starting member ') ? OWN_ID.exec(message) : null;
+  if (ownId !== null) return [{ by: ownId[1], says: { type: 'boot', sign: 'member' } }];
   for (const [beginning, form, of] of RULES) {
     if (!message.startsWith(beginning)) continue;
     form.lastIndex = beginning.length;

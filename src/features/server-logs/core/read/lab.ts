@@ -17,7 +17,7 @@ const LEADS = /achieved majority|(?:becomes?|became|converting to|now|elected) (
 const CAMPAIGNS = /(?:becomes?|became|converting to|starting|starts|calling) (?:an? )?(?:new )?(?:candidate|election)/i;
 const VOTES = /(?:granting|grants|granted) (?:\w{2,3} )?vote (?:to|for)|vote[sd]? for/i;
 const GETS_VOTE = /(?:got|received) vote/i;
-const GIVES_IN = /higher|(?:becomes?|became|converting to) follower/i;
+const STEPS_DOWN = /higher|(?:becomes?|became|converting to) follower/i;
 const HEARS_LEADER = /received (?:AppEnt|heartbeat|append)/i;
 const NETWORK = /^(?:\W{0,9}test\W{0,3} ?)(?:S(\d{1,4}) )?(dis)?connect(?:ed)?(?:\((\d{1,4})\))?/i;
 
@@ -73,7 +73,7 @@ export class LabServers {
   }
 
   #attributedStatements(by: MemberId, text: string, written: string | undefined): readonly AttributedStatement[] {
-    const newer = GIVES_IN.test(text) ? NEW_TERM.exec(text)?.[1] : undefined;
+    const newer = STEPS_DOWN.test(text) ? NEW_TERM.exec(text)?.[1] : undefined;
     const term = Number(newer ?? TERM.exec(text)?.[1] ?? written ?? this.#terms.get(by) ?? 0);
     this.#terms.set(by, term);
     return this.#statements(by, text, term).map((says) => ({ by, says }));
@@ -99,7 +99,7 @@ export class LabServers {
       ];
     }
     if (HEARS_LEADER.test(text)) return this.#following(by, this.#leaders.get(term), term);
-    return GIVES_IN.test(text) ? [{ type: 'role', role: 'follower', term }, ...this.#following(by, undefined, term)] : [];
+    return STEPS_DOWN.test(text) ? [{ type: 'role', role: 'follower', term }, ...this.#following(by, undefined, term)] : [];
   }
 
   /** Returns a `follows` statement only if the leader has changed, because heartbeats repeat it many times a second. */

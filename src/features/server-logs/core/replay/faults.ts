@@ -36,7 +36,7 @@ export function faultsOf(mapping: NodeMapping, findings: readonly Finding[]): re
 }
 
 /** The time that a process gets between a signal and its simulated crash, in which a leader transfers its leadership. */
-const LAST_ACTS = 200 * MILLISECOND;
+const SHUTDOWN_TIME = 200 * MILLISECOND;
 
 function processFaults({ run, numbers }: NodeMapping): readonly Fault[] {
   return run.members.all.flatMap((member, i) => {
@@ -44,10 +44,10 @@ function processFaults({ run, numbers }: NodeMapping): readonly Fault[] {
     if (node === undefined) return [];
     // A process that failed to start never took part in Raft.
     const lifetimes = (run.lifetimes[i] ?? []).filter(({ how }) => how !== 'refused');
-    return lifetimes.flatMap(({ to, how }, place): readonly Fault[] => {
+    return lifetimes.flatMap(({ to, how }, index): readonly Fault[] => {
       if (to === undefined) return [];
-      const back = lifetimes[place + 1]?.from;
-      const at = how === 'stopped' ? Math.min(to + LAST_ACTS, back ?? to + LAST_ACTS) : to;
+      const back = lifetimes[index + 1]?.from;
+      const at = how === 'stopped' ? Math.min(to + SHUTDOWN_TIME, back ?? to + SHUTDOWN_TIME) : to;
       return period('crash', [member], at, back, (verb) => [`${verb} ${node}`]);
     });
   });
@@ -74,7 +74,7 @@ function cutLeaders(mapping: NodeMapping): readonly Fault[] {
     const side = [...numbers.keys()].filter((member) => !others.includes(member));
     // A partition is noticed after one or two election timeouts.
     const from = Math.min(fact.at, next.at) - 1.5 * timeout;
-    return partition(mapping, side, from, contact(side, others, next.at));
+    return partition(mapping, side, from, firstContact(side, others, next.at));
   });
 }
 
@@ -98,12 +98,12 @@ function faultsBehind(mapping: NodeMapping, { code, from, onset = from, to, memb
     case 'member-cut-off': {
       const side = members.filter((member) => numbers.has(member));
       const rest = others.filter((member) => !side.includes(member));
-      return partition(mapping, side, begin, contact(side, rest, end));
+      return partition(mapping, side, begin, firstContact(side, rest, end));
     }
     case 'link-cut': {
       const other = second && numbers.get(second);
       if (second === undefined || other === undefined) return [];
-      return period('cut', members, begin, contact([first], [second], end), (verb) => [`${verb} ${node} <-> ${other}`]);
+      return period('cut', members, begin, firstContact([first], [second], end), (verb) => [`${verb} ${node} <-> ${other}`]);
     }
     case 'half-open-link':
       return period('cut', members, from, to, (verb) => others.map((member) => `${verb} ${node} -> ${numbers.get(member)}`));
@@ -139,7 +139,7 @@ function period(
 }
 
 /** Returns the first time after `after` at which a member of either side logged a message from the other side. */
-function contact(side: readonly Member[], others: readonly Member[], after: Micros): Micros | undefined {
+function firstContact(side: readonly Member[], others: readonly Member[], after: Micros): Micros | undefined {
   const first = (writers: readonly Member[], about: readonly Member[]) =>
     writers.flatMap(({ facts }) => {
       const found = facts.find((fact) => fact.at > after && about.some((member) => member.ids.includes(senderOf(fact) ?? '')));

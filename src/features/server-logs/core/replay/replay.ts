@@ -32,7 +32,7 @@ export interface Replay {
 /** The simulated time before the first fault, in which the first leader is elected and the healthy cluster is shown. */
 const BEFORE = 3 * SECOND;
 const AFTER = 5 * SECOND;
-const MOST_QUIET = 20 * SECOND;
+const MAX_GAP = 20 * SECOND;
 const MOST_FAULTS = 60;
 /** The number of seeds to try. Election winners are random, so the seed whose leaders best match the real ones is used. */
 const SEEDS = 12;
@@ -69,7 +69,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
     const { scenario, frames, beats, trouble } = runScenarioFile(made.file);
     if (trouble !== undefined) continue;
     const simulated = leadersOf(frames).map((node) => replayedMembers[node - 1]?.label ?? '');
-    const same = sameAtFirst(leaders, simulated);
+    const same = commonPrefixLength(leaders, simulated);
     if (best !== undefined && same <= best.same) continue;
     const replay = {
       scenario,
@@ -95,8 +95,8 @@ function momentsOf(faults: readonly Fault[]): { readonly times: readonly Micros[
   let time = BEFORE;
   const times = faults.map(({ at }, i) => {
     const gap = at - (faults[i - 1]?.at ?? at);
-    isShortened ||= gap > MOST_QUIET;
-    time += Math.min(gap, MOST_QUIET);
+    isShortened ||= gap > MAX_GAP;
+    time += Math.min(gap, MAX_GAP);
     return Math.round(time);
   });
   return { times, isShortened };
@@ -165,7 +165,7 @@ function leadersOf(frames: readonly Frame[]): readonly number[] {
   return leaders;
 }
 
-function sameAtFirst(some: readonly string[], others: readonly string[]): number {
+function commonPrefixLength(some: readonly string[], others: readonly string[]): number {
   const different = some.findIndex((one, i) => one !== others[i]);
   return different < 0 ? some.length : different;
 }
