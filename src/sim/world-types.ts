@@ -26,7 +26,7 @@ export interface Upcoming {
   readonly time: VirtualTime;
 }
 
-/** What a region shares with the other regions on the same nodes: the frame numbers, the disks and the connections. */
+/** The resources that a region shares with the other regions on the same nodes: the frame numbers, the disks and the connections. */
 export interface SharedResources {
   /** Returns the number of the newest frame of the whole run. */
   head(): FrameNumber;
