@@ -1,9 +1,10 @@
 /**
- * Why an event happened, as one chain: the event, the message that caused it, the event that sent it, and so on, down to what began it all: a
- * timer that ran out, a client that asked, a person's act, a machine's start.
+ * Explains why an event happened with a chain of causes: the message that caused it, the event that sent that message, and so on. The
+ * chain ends at a root, which is a timeout, a client's request, a user's command or a node's start.
  *
- * Built on happens-before (causality.ts). Of several causes the chain takes the one that the core answered: a finished flush leads back to what was
- * written, and what was sent when a flush was done leads back to what asked for it, not to whatever else stood in the queue.
+ * It builds on happens-before (causality.ts), and chooses among several causes the one that the core was responding to. A finished fsync
+ * leads back to the event that changed the written data. A message that was sent after an fsync leads back to the event that created it,
+ * and not to other events that were handled meanwhile.
  */
 import type { Message, NodeId } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
@@ -13,13 +14,13 @@ import { causesOf, machineOf } from '../frame/causality.ts';
 
 export type ChainRoot = 'timer' | 'client' | 'person' | 'start';
 
-/** How one link led to the one above it. */
+/** How a cause led to its effect, which is the previous link of the chain or the explained event itself. */
 export type Passage =
-  /** A message, `micros` on its way. `act`: the step at which a person decided when it arrives; 0 if nobody did. */
+  /** A message that travelled for `micros`. `act` is the frame of the user's command that decided when it arrived, or 0. */
   | { readonly type: 'message'; readonly message: Message; readonly micros: number; readonly act: FrameNumber }
-  /** A write of the same machine, `micros` until it was done. */
+  /** A disk write on the same node, which finished `micros` after the cause. */
   | { readonly type: 'disk'; readonly micros: number }
-  /** A client's question that was not answered. */
+  /** A client's call that timed out or was retried. */
   | { readonly type: 'call' }
   /** The transport's report about a snapshot. */
   | { readonly type: 'transport' };
@@ -30,13 +31,12 @@ export interface ChainLink {
 }
 
 export interface Chain {
-  /** Nearest cause first; the last one is the root. Empty for an event that is a root itself. */
+  /** The causes, from the nearest to the root. The list is empty if the event is itself a root. */
   readonly links: readonly ChainLink[];
-  /** What kind of beginning it is. */
   readonly root: ChainRoot;
 }
 
-/** The chain of causes of frame `number`. */
+/** Returns the chain of causes of frame `number`. */
 export function causeChain(causality: Causality, frameAt: (number: FrameNumber) => Frame, number: FrameNumber): Chain {
   const walk: Walk = { causality, frameAt };
   const links: ChainLink[] = [];
@@ -58,7 +58,7 @@ interface Walk {
 
 interface CauseStep {
   readonly link: ChainLink;
-  /** Which of the things that the cause did is meant. */
+  /** The message of the cause that the chain came through, since one event can send several. */
   readonly about: Message | undefined;
 }
 
@@ -68,7 +68,7 @@ function rootOf({ event }: Frame): ChainRoot {
   return event.command.type === 'request' ? 'client' : 'person';
 }
 
-/** The cause of what `frame` did; of its sending `about`, if that is given. Undefined for a root. */
+/** Returns the cause of the frame's event or, if `about` is given, of its sending that message. Returns undefined for a root. */
 function causeOf(walk: Walk, frame: Frame, about: Message | undefined): CauseStep | undefined {
   const { event } = frame;
   const causes = causesOf(walk.causality, frame.number);
@@ -82,7 +82,7 @@ function causeOf(walk: Walk, frame: Frame, about: Message | undefined): CauseSte
       return { link: { frame: sent.frame, passage: { type: 'message', message, micros, act } }, about: message };
     }
     case 'stored': {
-      const asked = about === undefined ? writtenIn(walk, frame) : (askedBy(walk, frame, about) ?? writtenIn(walk, frame));
+      const asked = about === undefined ? writtenIn(walk, frame) : (createdIn(walk, frame, about) ?? writtenIn(walk, frame));
       if (asked === undefined) return undefined;
       return { link: { frame: asked, passage: { type: 'disk', micros: frame.time - walk.frameAt(asked).time } }, about: undefined };
     }
@@ -100,25 +100,25 @@ function otherCause(frame: FrameNumber | undefined, passage: Passage): CauseStep
   return frame === undefined ? undefined : { link: { frame, passage }, about: undefined };
 }
 
-/** Frames of one machine from `frame` on backwards, itself first, not beyond its last start. */
+/** Yields `frame` and then the earlier frames of the same node, newest first, back to the node's last start. */
 function* backwards({ causality, frameAt }: Walk, frame: Frame): Generator<Frame> {
   const machine = machineOf(frame);
-  const life = nodeOf(frame.nodes, machine)?.incarnation;
+  const incarnation = nodeOf(frame.nodes, machine)?.incarnation;
   for (let here: Frame | undefined = frame; here !== undefined; ) {
-    if (nodeOf(here.nodes, machine)?.incarnation !== life) return;
+    if (nodeOf(here.nodes, machine)?.incarnation !== incarnation) return;
     yield here;
     const earlier = previousOn(causality, here.number, machine, frameAt);
     here = earlier === undefined ? undefined : frameAt(earlier);
   }
 }
 
-/** The event just before `number` on its machine: of its causes there, the latest. */
+/** Returns the frame of the node's previous event, which is the latest of the frame's causes on that node. */
 function previousOn(causality: Causality, number: FrameNumber, machine: NodeId, frameAt: Walk['frameAt']): FrameNumber | undefined {
   const own = causesOf(causality, number).filter((cause) => machineOf(frameAt(cause.frame)) === machine);
   return own.length === 0 ? undefined : Math.max(...own.map((cause) => cause.frame));
 }
 
-/** The event that changed what this flush has written: the log, the term or the vote. */
+/** Returns the frame that changed the log, term or vote that the fsync ending in `frame` has made durable. */
 function writtenIn(walk: Walk, frame: Frame): FrameNumber | undefined {
   const begun = causesOf(walk.causality, frame.number).find((cause) => cause.kind === 'flush')?.frame;
   if (begun === undefined) return previousOn(walk.causality, frame.number, machineOf(frame), walk.frameAt);
@@ -134,8 +134,8 @@ function changesDisk({ frameAt }: Walk, frame: Frame): boolean {
   return before.log !== after.log || before.term !== after.term || before.vote !== after.vote || before.incarnation !== after.incarnation;
 }
 
-/** Is `request` what `answer` answers? Appends are told apart by their place in the log. */
-function answers(answer: Message, request: Message): boolean {
+/** Returns true if `answer` is a reply to `request`. Appends and snapshots are matched by their log index. */
+function isReplyTo(answer: Message, request: Message): boolean {
   if (request.from !== answer.to) return false;
   switch (answer.type) {
     case 'MsgVoteResp':
@@ -154,8 +154,8 @@ function answers(answer: Message, request: Message): boolean {
   }
 }
 
-/** The event at which the machine of `frame` decided to send `message`, which it has sent only now. */
-function askedBy(walk: Walk, frame: Frame, message: Message): FrameNumber | undefined {
+/** Returns the earlier frame in which the node created `message`, which it sent only in `frame`, after an fsync. */
+function createdIn(walk: Walk, frame: Frame, message: Message): FrameNumber | undefined {
   const wanted = originTest(walk, message);
   if (wanted === undefined) return undefined;
   let found: FrameNumber | undefined;
@@ -164,7 +164,7 @@ function askedBy(walk: Walk, frame: Frame, message: Message): FrameNumber | unde
     if (each.event.type === 'stored') writes += 1;
     if (each.number === frame.number || !wanted(each)) continue;
     found ??= each.number;
-    // Of several appends that end at the same entry, the one that brought it.
+    // If several appends end at the acknowledged index, prefer the one that carried entries.
     if (each.event.type !== 'deliver' || message.type !== 'MsgAppResp' || message.reject) return found;
     if (each.event.flight.message.entries.length > 0 && writes <= WRITES_WAITED) return each.number;
     if (writes > WRITES_WAITED) return found;
@@ -172,11 +172,15 @@ function askedBy(walk: Walk, frame: Frame, message: Message): FrameNumber | unde
   return found;
 }
 
-/** Finished writes between a question and its answer, at most: the one under way when it came, its own, and this frame. */
+/**
+ * The maximum number of finished writes to look back over for a reply's request: the one in progress when the request arrived, the
+ * request's own, and that of the frame which sends the reply.
+ */
 const WRITES_WAITED = 3;
 
+/** Returns a test for the frames that can have created `message`, or undefined if its origin cannot be recognized. */
 function originTest(walk: Walk, message: Message): ((frame: Frame) => boolean) | undefined {
-  if (message.type.endsWith('Resp')) return ({ event }) => event.type === 'deliver' && answers(message, event.flight.message);
+  if (message.type.endsWith('Resp')) return ({ event }) => event.type === 'deliver' && isReplyTo(message, event.flight.message);
   if (message.type === 'MsgVote') return ({ facts }) => facts.some((fact) => fact.type === 'BecameCandidate');
   if (message.type === 'MsgPreVote') return ({ facts }) => facts.some((fact) => fact.type === 'BecamePreCandidate');
   if (message.type === 'MsgHeartbeat') return ({ event }) => event.type === 'timer';
@@ -184,7 +188,7 @@ function originTest(walk: Walk, message: Message): ((frame: Frame) => boolean) |
   return message.type === 'MsgApp' && last !== undefined ? appends(walk, message.from, last.index, last.term) : undefined;
 }
 
-/** Did the frame put that entry into the node's log? */
+/** Returns a test for whether a frame added this entry to the node's log. */
 function appends({ frameAt }: Walk, node: NodeId, index: number, term: number): (frame: Frame) => boolean {
   const has = (frame: Frame) => {
     const log = nodeOf(frame.nodes, node)?.log;
@@ -198,10 +202,10 @@ export const CHAIN_ROWS = 5;
 
 type ChainRow =
   | { readonly type: 'link'; readonly link: ChainLink; readonly root: boolean }
-  /** Links that are left out in the middle. */
+  /** The links in the middle of the chain that are hidden. */
   | { readonly type: 'fold'; readonly links: readonly ChainLink[] };
 
-/** The chain folded to CHAIN_ROWS rows: what is nearest, and where it began; the middle is one row that can be opened. */
+/** Folds a chain to at most `CHAIN_ROWS` rows. The nearest causes and the root stay visible, and the middle becomes one expandable row. */
 export function foldChain({ links }: Chain): readonly ChainRow[] {
   const row = (link: ChainLink, i: number): ChainRow => ({ type: 'link', link, root: i === links.length - 1 });
   if (links.length <= CHAIN_ROWS) return links.map(row);

@@ -1,4 +1,6 @@
-/** By which rules the core decided in one frame, the most telling first, each with its place in paper, thesis and code. */
+/**
+ * Finds the rules by which the core decided in one frame, most relevant first, each with its source in the paper, the thesis and the code.
+ */
 
 import type { RuleName } from '#raft';
 import type { Frame, NodeView } from '#sim';
@@ -10,20 +12,21 @@ import { namedType } from '../frame/looks.ts';
 import type { Reference, Source } from '../rulebook/references.ts';
 import { EVENT_REFERENCES, FACT_REFERENCES, MESSAGE_REFERENCES, RULE_REFERENCES, VOTE_QUORUM } from '../rulebook/references.ts';
 
+/** A rule or a place in the code that explains a step. */
 export interface Ground extends Source {
-  /** Undefined where the core only does its work: then the place in the code is all there is to name. */
+  /** The rule that decided. It is undefined if no rule applies, and then only the place in the code is shown. */
   readonly rule: RuleName | undefined;
   readonly file: string;
   readonly code: string;
 }
 
-/** More would be a list of everything that was looked at. */
-const MOST = 3;
+/** The maximum number of rules shown for a frame. A longer list would bury the decisive rule. */
+const MAX_RULES = 3;
 
 type Fact = Frame['facts'][number];
 
-/** Facts that only say that something began, or went on; others say what it came to. */
-const PASSING: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
+/** Facts that report only a beginning or an intermediate step. They are ignored in favour of the facts that report an outcome. */
+const INTERMEDIATE_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   ...(['ElectionStarted', 'VoteRequested', 'VoteReceived', 'VoteRejectionReceived', 'NewRaft', 'SwitchedConfig'] as const),
   ...(['FlushStarted', 'Flushed', 'Applied', 'BecameFollower', 'UnstableTruncated', 'UnstableReplaced', 'ReplicationPaused'] as const),
 ]);
@@ -33,7 +36,7 @@ export function groundsOf(frame: Frame, previous: Frame | undefined): readonly G
   if (own !== undefined) return [own];
   const rules = [...new Set(rulesOf(frame, previous))];
   const countsVotes = frame.facts.some(({ type }) => type === 'VotesCounted' || type === 'BecameLeader');
-  if (rules.length > 0) return rules.slice(0, MOST).map((rule) => groundOfRule(rule, countsVotes));
+  if (rules.length > 0) return rules.slice(0, MAX_RULES).map((rule) => groundOfRule(rule, countsVotes));
   const place = placeOf(frame);
   return place === undefined ? [] : [{ ...place, rule: undefined }];
 }
@@ -41,7 +44,7 @@ export function groundsOf(frame: Frame, previous: Frame | undefined): readonly G
 /** Returns the rules of the paper that decided a call of the paper's algorithm. */
 export function paperGroundsOf(frame: Frame, previous: Frame | undefined): readonly Ground[] {
   const rules = [...new Set(rulesOf(frame, previous))].filter((rule) => FIGURE_2_RULES.has(rule));
-  return [...snapshotRules(frame), ...rules].slice(0, MOST).map((rule) => groundOfRule(rule));
+  return [...snapshotRules(frame), ...rules].slice(0, MAX_RULES).map((rule) => groundOfRule(rule));
 }
 
 function snapshotRules({ handled }: Frame): readonly RuleName[] {
@@ -80,9 +83,9 @@ function rulesOf(frame: Frame, previous: Frame | undefined): readonly RuleName[]
   const before = nodeOf(previous?.nodes, id);
   const after = nodeOf(frame.nodes, id);
   if (before === undefined || after === undefined) return [];
-  const told = frame.facts.filter((fact) => !PASSING.has(fact.type)).flatMap(rulesOfFact);
-  const rules = [...commitRules(frame, before, after), ...told, ...deliveryRules(frame, before, after), ...diskRules(frame)];
-  // A newer term comes first in time, and is rarely what the message was about.
+  const factRules = frame.facts.filter((fact) => !INTERMEDIATE_FACTS.has(fact.type)).flatMap(rulesOfFact);
+  const rules = [...commitRules(frame, before, after), ...factRules, ...deliveryRules(frame, before, after), ...diskRules(frame)];
+  // Adopting a newer term happens first, but is rarely the point of the message, so that rule goes last.
   return [...rules.filter((rule) => rule !== 'adoptsTerm'), ...rules.filter((rule) => rule === 'adoptsTerm')];
 }
 
@@ -93,7 +96,7 @@ function rulesOfFact(fact: Fact): readonly RuleName[] {
   return fact.reason === 'lower-term' ? ['isStale'] : ['mayVote'];
 }
 
-/** What moved the commit index, or kept a leader from moving it. */
+/** Returns the rules that advanced the commit index, or that kept a leader from advancing it. */
 function commitRules({ event }: Frame, before: NodeView, after: NodeView): readonly RuleName[] {
   const type = event.type === 'deliver' ? namedType(event.flight.message) : undefined;
   if (after.commit > before.commit) {
@@ -128,11 +131,11 @@ function diskRules({ event }: Frame): readonly RuleName[] {
   return event.type === 'stored' && event.thread === 'append' ? ['waitsForDisk'] : [];
 }
 
-/** The place of what was done, where no rule was asked. */
+/** Returns the place in the code that handled the event, for a frame in which no rule decided. */
 function placeOf(frame: Frame): Reference | undefined {
   const { event } = frame;
-  const telling = frame.facts.find((fact) => !PASSING.has(fact.type));
-  if (telling !== undefined) return FACT_REFERENCES[telling.type];
+  const outcome = frame.facts.find((fact) => !INTERMEDIATE_FACTS.has(fact.type));
+  if (outcome !== undefined) return FACT_REFERENCES[outcome.type];
   if (event.type === 'origin' || event.type === 'elsewhere' || event.type === 'line') return undefined;
   if (event.type !== 'deliver') return EVENT_REFERENCES[event.type];
   const { type } = event.flight.message;

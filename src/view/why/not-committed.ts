@@ -1,4 +1,4 @@
-/** Why is this entry not committed? */
+/** Answers the question "Why is this entry not committed?" */
 import type { Index, NodeId } from '#raft';
 import { RULES } from '#raft';
 import type { Frame, NodeView } from '#sim';
@@ -32,10 +32,14 @@ export function whyNotCommitted(asked: Asked, context: WhyNotContext): WhyNot {
   if (committed !== undefined)
     return { title, reason: 'superseded', answer: words.committed.superseded(index, committed.term), checkGroups };
   const answer = answerOf(title, checkGroups, { reason: 'not-stored', answer: words.committed.notRecounted });
-  const unheard = leader === undefined || answer.reason !== 'not-stored' ? [] : unheardOf(asked, leader, frame);
+  const unheard = leader === undefined || answer.reason !== 'not-stored' ? [] : unacknowledgedVoters(asked, leader, frame);
   return unheard.length === 0 ? answer : { ...answer, answer: text.screen.sentences([answer.answer, words.committed.unheard(unheard)]) };
 }
 
+/**
+ * Builds the answer for an entry that is committed. `knowing` are the nodes whose commit index covers it, which may not include the asked
+ * node.
+ */
 function committedAlready(
   title: string,
   { node }: Asked,
@@ -46,8 +50,8 @@ function committedAlready(
   const { committed } = text.why.not;
   const ids = knowing.map((each) => each.id);
   if (own === undefined || ids.includes(node)) return { title, reason: 'already', answer: committed.already(ids), checkGroups: [] };
-  const told = check(false, 'not-learned', committed.told(node), committed.toldUpTo(node, own.commit), { rule: 'followerCommit' });
-  const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks: [told] }];
+  const learned = check(false, 'not-learned', committed.told(node), committed.toldUpTo(node, own.commit), { rule: 'followerCommit' });
+  const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks: [learned] }];
   return { title, reason: 'not-learned', answer: committed.notLearned(node, own.commit, ids), checkGroups };
 }
 
@@ -74,7 +78,7 @@ function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, tex
   return { title: stale ? words.groupTitles.stale(id, leader.term) : words.groupTitles.leader(id), checks };
 }
 
-/** Entries of earlier terms are committed only below one of the leader's own (paper 5.4.2). */
+/** Checks that the entry is of the leader's term, or precedes an entry of that term that a majority has stored (paper 5.4.2). */
 function termCheck(index: number, term: number, leader: NodeView, words: WhyNotContext['text']['why']['not']['committed']): Check {
   const last = lastIndexOf(leader.log);
   let own = 0;
@@ -89,8 +93,8 @@ function termCheck(index: number, term: number, leader: NodeView, words: WhyNotC
   return check(isOwn || covered, 'older-term', words.ownTerm, detail, { rule: 'mayCommit' });
 }
 
-/** Voters that have the entry on disk while the leader does not know: a commit needs their acknowledgements (paper 5.3). */
-function unheardOf({ index, term }: Asked, leader: NodeView, { nodes }: Frame): readonly NodeId[] {
+/** Returns the voters that have the entry on disk without the leader knowing it. A commit needs their acknowledgements (paper 5.3). */
+function unacknowledgedVoters({ index, term }: Asked, leader: NodeView, { nodes }: Frame): readonly NodeId[] {
   return votersOf(leader).filter((id) => {
     const [node, match] = [nodeOf(nodes, id), leader.progress.find((peer) => peer.id === id)?.match ?? 0];
     return id !== leader.id && match < index && node !== undefined && termAt(node, index, term) === term && isDurable(node, index);
@@ -102,7 +106,7 @@ const votersOf = (leader: NodeView): readonly NodeId[] =>
 
 const isDurable = ({ durable, log }: NodeView, index: Index): boolean => durable.last.index >= index || log.snapshot.index >= index;
 
-/** Voter by voter: has it the entry on disk, and does the leader know? */
+/** Checks for each voter whether the leader has its acknowledgement of the entry. */
 function othersCheckGroup(asked: Asked, leader: NodeView, context: WhyNotContext): CheckGroup {
   return { title: context.text.why.not.groupTitles.others, checks: votersOf(leader).map((id) => voterCheck(id, asked, leader, context)) };
 }
@@ -118,7 +122,7 @@ function voterCheck(id: NodeId, asked: Asked, leader: NodeView, context: WhyNotC
   return check(false, 'not-stored', claim, detail);
 }
 
-/** Why the leader does not know that the voter has it. */
+/** Explains why the leader has no acknowledgement of the entry from this voter. */
 function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, context: WhyNotContext): string {
   const { text, frame } = context;
   const { committed } = text.why.not;
@@ -130,15 +134,15 @@ function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, c
     if (!isDurable(node, index) || id === leader.id) return committed.inMemory(id);
     const types = isPaper(context) ? (['MsgAppResp', 'MsgHeartbeatResp'] as const) : (['MsgAppResp'] as const);
     const answer = flightBetween(frame, id, leader.id, types, ({ message }) => !message.reject && message.index >= index);
-    const back = linkCheck(context, id, leader.id, ['MsgAppResp']);
-    const how = answer !== undefined ? flightText(context, answer).detail : back.holds ? '' : back.detail;
+    const returnLink = linkCheck(context, id, leader.id, ['MsgAppResp']);
+    const how = answer !== undefined ? flightText(context, answer).detail : returnLink.holds ? '' : returnLink.detail;
     return `${committed.answerMissing(id)}${how === '' ? '' : ` ${how}`}`;
   }
   const coming = flightBetween(frame, leader.id, id, ['MsgApp', 'MsgSnap'], ({ message }) => {
     return message.type === 'MsgSnap' || (message.index < index && message.index + message.entries.length >= index);
   });
-  const way = linkCheck(context, leader.id, id, ['MsgApp', 'MsgSnap']);
-  const how = coming !== undefined ? flightText(context, coming).detail : way.holds ? '' : way.detail;
+  const link = linkCheck(context, leader.id, id, ['MsgApp', 'MsgSnap']);
+  const how = coming !== undefined ? flightText(context, coming).detail : link.holds ? '' : link.detail;
   const there = own === undefined ? committed.notThere(id, lastIdOf(node.log)) : committed.otherThere(id, own);
   return `${there}${how === '' ? '' : ` ${how}`}`;
 }

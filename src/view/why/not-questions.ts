@@ -1,4 +1,4 @@
-/** What people are likely to ask about a frame: first about what is selected, then about what is visibly missing. */
+/** Suggests "why not?" questions for a frame: first about the selection, and then about whatever is visibly pending. */
 
 import type { Frame, NodeView } from '#sim';
 import { entryAt, lastIndexOf, leaderOf, nodeOf } from '#sim';
@@ -7,33 +7,37 @@ import { opText } from '../log/request-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Question } from './not-checks.ts';
 
-/** A selection, as far as it can be asked about. */
-type Asked =
+/** The user's selection. Only nodes, entries and links lead to questions. */
+type Selection =
   | { readonly type: 'node'; readonly node: number }
   | { readonly type: 'entry'; readonly node: number; readonly index: number; readonly term: number }
   | { readonly type: 'link'; readonly from: number; readonly to: number }
   | { readonly type: string };
 
-const MOST = 5;
+const MAX_QUESTIONS = 5;
 
-/** No question twice, the most telling first. Everything that may be asked has an answer, also when it is "it is". */
-export function questionsFor(frame: Frame, asked: Asked | null): readonly Question[] {
-  const all = [...aboutSelection(frame, asked), ...aboutFrame(frame)];
+/**
+ * Returns the suggested questions without duplicates, most relevant first. Each has an answer, even if it is that the thing has already
+ * happened.
+ */
+export function questionsFor(frame: Frame, selection: Selection | null): readonly Question[] {
+  const all = [...aboutSelection(frame, selection), ...aboutFrame(frame)];
   const seen = new Set<string>();
   const unique = all.filter((question) => {
     const key = JSON.stringify(question);
     return !seen.has(key) && seen.add(key) !== undefined;
   });
-  return unique.slice(0, MOST);
+  return unique.slice(0, MAX_QUESTIONS);
 }
 
-function aboutSelection(frame: Frame, asked: Asked | null): readonly Question[] {
-  if (asked === null) return [];
-  if (asked.type === 'node' && 'node' in asked && !('index' in asked)) return aboutNode(frame, nodeOf(frame.nodes, asked.node));
-  if (asked.type === 'entry' && 'index' in asked) return [{ ...asked, type: 'not-committed' }];
-  if (asked.type !== 'link' || !('from' in asked)) return [];
+function aboutSelection(frame: Frame, selection: Selection | null): readonly Question[] {
+  if (selection === null) return [];
+  if (selection.type === 'node' && 'node' in selection && !('index' in selection))
+    return aboutNode(frame, nodeOf(frame.nodes, selection.node));
+  if (selection.type === 'entry' && 'index' in selection) return [{ ...selection, type: 'not-committed' }];
+  if (selection.type !== 'link' || !('from' in selection)) return [];
   const leads = (id: number) => nodeOf(frame.nodes, id)?.state === 'StateLeader';
-  const [from, to] = leads(asked.to) && !leads(asked.from) ? [asked.to, asked.from] : [asked.from, asked.to];
+  const [from, to] = leads(selection.to) && !leads(selection.from) ? [selection.to, selection.from] : [selection.from, selection.to];
   return [{ type: 'not-sending', node: from, to }];
 }
 
@@ -49,27 +53,27 @@ function aboutNode(frame: Frame, node: NodeView | undefined): readonly Question[
         ];
   const leader = leaderOf(frame);
   if (leader !== undefined && leader.id !== id) questions.push({ type: 'not-sending', node: leader.id, to: id });
-  const open = openEntry(node);
+  const open = uncommittedEntryQuestion(node);
   return open === undefined ? questions : [...questions, open];
 }
 
-/** The node's first entry that it does not know to be committed. */
-function openEntry(node: NodeView): Question | undefined {
+/** Returns the question about the node's first entry after its commit index, if there is such an entry. */
+function uncommittedEntryQuestion(node: NodeView): Question | undefined {
   const index = node.commit + 1;
   const entry = index <= lastIndexOf(node.log) ? entryAt(node.log, index) : undefined;
   return entry === undefined ? undefined : { type: 'not-committed', node: node.id, index, term: entry.term };
 }
 
-/** What is missing here and now. */
+/** Returns questions about pending calls, uncommitted entries, candidates, stalled replication and followers, in that order. */
 function aboutFrame(frame: Frame): readonly Question[] {
   const calls = frame.calls.filter((call) => call.status === 'pending').map(({ call }): Question => ({ type: 'not-served', call }));
   const entries = leadersOf(frame)
-    .map(openEntry)
+    .map(uncommittedEntryQuestion)
     .filter((question) => question !== undefined);
-  const standing = frame.nodes.filter(
+  const candidates = frame.nodes.filter(
     ({ health, state }) => health === 'up' && (state === 'StateCandidate' || state === 'StatePreCandidate'),
   );
-  const elections = standing.map(({ id }): Question => ({ type: 'not-leader', node: id }));
+  const elections = candidates.map(({ id }): Question => ({ type: 'not-leader', node: id }));
   const waiting = leadersOf(frame).flatMap((leader) => {
     return leader.progress
       .filter((peer) => peer.id !== leader.id && (peer.paused || !peer.recentActive))
@@ -81,7 +85,6 @@ function aboutFrame(frame: Frame): readonly Question[] {
   return [...calls.reverse(), ...entries, ...elections, ...waiting, ...followers];
 }
 
-/** The question in words. */
 export function questionText(text: Catalogue, frame: Frame, question: Question): string {
   const { question: words } = text.why.not;
   switch (question.type) {

@@ -1,4 +1,4 @@
-/** Why does the leader not send to that node? */
+/** Answers the question "Why does the leader not send entries to that node?" */
 import type { MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { firstIndexOf, lastIndexOf, nodeOf } from '#sim';
@@ -9,7 +9,7 @@ type Asked = Extract<Question, { readonly type: 'not-sending' }>;
 type ProgressView = NodeView['progress'][number];
 
 /** The message types that carry log entries. */
-const CARRIERS: readonly MessageType[] = ['MsgApp', 'MsgSnap'];
+const ENTRY_MESSAGES: readonly MessageType[] = ['MsgApp', 'MsgSnap'];
 
 export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
@@ -34,7 +34,7 @@ export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
       ? { reason: 'already', answer: words.sending.sends(sent) }
       : { reason: 'soon', answer: isPaper(context) ? words.sending.withNextHeartbeat : words.sending.could };
   const answer = answerOf(title, checkGroups, otherwise);
-  // What the leader cannot know is named too: its own view alone would leave people wondering why it waits.
+  // Also name a cause in the network or the follower. The leader cannot see it, but it explains why the leader keeps waiting.
   const cause = checkGroups
     .slice(1)
     .flatMap((each) => each.checks)
@@ -43,13 +43,14 @@ export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
   return ownFails && cause !== undefined ? { ...answer, answer: `${answer.answer} ${cause.detail}` } : answer;
 }
 
+/** Counts the appends and snapshots that are in flight to the follower. */
 function flyingTo({ flights }: Frame, { node, to }: Asked): number {
   return flights.filter(
-    ({ message, status }) => message.from === node && message.to === to && status === 'flying' && CARRIERS.includes(message.type),
+    ({ message, status }) => message.from === node && message.to === to && status === 'flying' && ENTRY_MESSAGES.includes(message.type),
   ).length;
 }
 
-/** The conditions of the core's sendAppend, in its order (thesis 10.2.1, etcd). */
+/** Returns the conditions of the core's `sendAppend`, in the order in which it checks them (thesis 10.2.1, etcd). */
 function leaderCheckGroup({ node, to }: Asked, leader: NodeView, peer: ProgressView | undefined, context: WhyNotContext): CheckGroup {
   const { frame, setup, text } = context;
   const words = text.why.not;
@@ -100,13 +101,16 @@ function nextIndexCheck({ log }: NodeView, { next, match }: ProgressView, { text
   return check(next <= last, match >= last ? 'up-to-date' : 'all-sent', sending.entries, detail);
 }
 
-/** The core has produced entries or a snapshot for the follower during the current disk write; they leave with the next Ready. */
+/**
+ * Returns true if the core has created an append or a snapshot for the follower during the current disk write. It is sent with the next
+ * Ready.
+ */
 function hasQueuedEntries({ id }: NodeView, to: NodeId, { frame, frameAt }: WhyNotContext): boolean {
   const progressIn = ({ nodes }: Frame): ProgressView | undefined => nodeOf(nodes, id)?.progress.find((peer) => peer.id === to);
   for (let later = frame; later.number > 0 && nodeOf(later.nodes, id)?.flushDue !== 0; later = frameAt(later.number - 1)) {
     const { flights, number, event } = later;
     const isSent = flights.some(
-      ({ sentIn, message }) => sentIn === number && message.from === id && message.to === to && CARRIERS.includes(message.type),
+      ({ sentIn, message }) => sentIn === number && message.from === id && message.to === to && ENTRY_MESSAGES.includes(message.type),
     );
     if (isSent) return false;
     const [before, after] = [progressIn(frameAt(number - 1)), progressIn(later)];
@@ -138,7 +142,7 @@ function entriesCheck(leader: NodeView, peer: ProgressView, { text }: WhyNotCont
   );
 }
 
-/** What lies between them. */
+/** Checks the links between the leader and the follower, in both directions. */
 function networkCheckGroup({ node, to }: Asked, context: WhyNotContext): CheckGroup {
   const { groupTitles } = context.text.why.not;
   return {
@@ -153,7 +157,7 @@ function followerCheckGroup({ node, to }: Asked, leader: NodeView, context: WhyN
   const { sending } = words;
   const heard = lastArrival(context, node, to, ({ message }) => message.term === leader.term);
   const replied = lastArrival(context, to, node, ({ message }) => message.term === leader.term);
-  // A leader makes itself heard at every heartbeat: two without a word are one that was missed.
+  // A leader sends a message in every heartbeat interval, so two intervals of silence mean that a heartbeat was missed.
   const recent = (at: Frame | undefined) =>
     at !== undefined && frame.time - frameAt(at.number).time <= 2 * setup.heartbeatTick * setup.tick;
   const heardText = heard === undefined ? sending.neverHeard : sending.lastHeard(heard.number, frame.time - heard.time);

@@ -1,4 +1,4 @@
-/** Why does this node not vote (for that candidate)? */
+/** Answers the question "Why does this node not vote for that candidate?" */
 
 import type { NodeId } from '#raft';
 import { NONE, RULES } from '#raft';
@@ -22,6 +22,7 @@ import {
 } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-voting' }>;
+/** A voter's decision about a vote request. */
 type Verdict = FactOf<'VoteCast' | 'VoteRejected' | 'VoteIgnored'>;
 
 export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
@@ -32,16 +33,16 @@ export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
   const title = words.question.voting(node, candidate);
   if (candidate === 0) return { title, reason: 'nobody-stands', answer: words.voting.nobodyStands, checkGroups: [] };
   if (candidate === node) return { title, reason: 'self', answer: words.voting.self(node), checkGroups: [] };
-  const stander = nodeOf(frame.nodes, candidate);
+  const candidateNode = nodeOf(frame.nodes, candidate);
   const found = lookBack(context, (each) => verdictIn(each, node, candidate) !== undefined);
   const verdict = found === undefined ? undefined : verdictIn(found, node, candidate);
-  // A verdict of an earlier election says nothing about this one.
+  // A decision in an earlier election, or in the pre-vote before this one, does not answer the question.
   const isPreVote = verdict?.voteType === 'MsgPreVote';
-  const old =
+  const isOutdated =
     found !== undefined &&
-    standsNow(stander) &&
-    (verdictTerm(found) < askedTerm(stander) || (isPreVote && stander.state === 'StateCandidate'));
-  if (verdict === undefined || found === undefined || old) return notAsked(title, node, candidate, context);
+    isCampaigning(candidateNode) &&
+    (verdictTerm(found) < askedTerm(candidateNode) || (isPreVote && candidateNode.state === 'StateCandidate'));
+  if (verdict === undefined || found === undefined || isOutdated) return notAsked(title, node, candidate, context);
   const checkGroups = [voterCheckGroup(verdict, found, context), candidateCheckGroup(candidate, context)].filter(
     (each) => each !== undefined,
   );
@@ -51,19 +52,19 @@ export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
   return { title, reason: 'already', answer: granted(node, candidate, verdictTerm(found)), checkGroups };
 }
 
-function standsNow(node: NodeView | undefined): node is NodeView {
+function isCampaigning(node: NodeView | undefined): node is NodeView {
   return node?.health === 'up' && (node.state === 'StateCandidate' || node.state === 'StatePreCandidate');
 }
 
-/** The term that a candidate asks about now. */
+/** Returns the term for which a candidate is requesting votes. A pre-candidate asks for the term after its own. */
 function askedTerm({ state, term }: NodeView): number {
   return state === 'StatePreCandidate' ? term + 1 : term;
 }
 
-/** Who stands in the highest term; or whom this node was last asked by. 0: nobody. */
+/** Returns the other node that campaigns with the highest term, or else the candidate that `node` last decided about, or else 0. */
 function candidateFor(node: NodeId, context: WhyNotContext): NodeId {
-  const standing = context.frame.nodes.filter((each) => each.id !== node && standsNow(each)).sort((a, b) => b.term - a.term);
-  if (standing[0] !== undefined) return standing[0].id;
+  const candidates = context.frame.nodes.filter((each) => each.id !== node && isCampaigning(each)).sort((a, b) => b.term - a.term);
+  if (candidates[0] !== undefined) return candidates[0].id;
   const last = lookBack(context, ({ facts }) => facts.some((fact) => isVerdict(fact) && fact.node === node));
   return last?.facts.find(isVerdict)?.candidate ?? 0;
 }
@@ -76,12 +77,14 @@ function verdictIn({ facts }: Frame, node: NodeId, candidate: NodeId): Verdict |
   return facts.filter(isVerdict).find((fact) => fact.node === node && fact.candidate === candidate);
 }
 
-/** The term that was asked about: it stands in the message. */
+/** Returns the term of the vote request that the frame delivers. */
 function verdictTerm({ event }: Frame): number {
   return event.type === 'deliver' ? event.flight.message.term : 0;
 }
 
-/** The rules in the order in which the core asks them, as they stood at the verdict. */
+/**
+ * Returns the voter's conditions in the order in which the core checks them, with the state at the time of its decision in frame `found`.
+ */
 function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext): CheckGroup {
   const { text } = context;
   const words = text.why.not.voting;
@@ -94,7 +97,7 @@ function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext)
   const stale = verdict.type === 'VoteRejected' && verdict.reason === 'lower-term';
   const up = upCheck(context, nodeOf(context.frame.nodes, node), node);
   const checks: Check[] = [
-    // A vote that was given stays given, whatever became of the voter.
+    // A granted vote stays valid, even if the voter has since crashed or been paused.
     ...(up.holds || verdict.type === 'VoteCast' ? [] : [up]),
     check(true, '', words.asked(node), words.askedAt(found.number), at),
     ...(isPaper(context) ? [] : [check(remaining === 0, 'lease', words.noLease, lease, { rule: 'inLease' })]),
@@ -108,11 +111,12 @@ function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext)
   return { title: text.why.not.groupTitles.node(node), checks };
 }
 
+/** Checks that the voter was still free to vote for this candidate in the term `asked`. */
 function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: number, { text }: WhyNotContext): Check {
   const words = text.why.not.voting;
   const laterPre = verdict.voteType === 'MsgPreVote' && asked > term;
   const leader = verdict.type === 'VoteRejected' && verdict.reason === 'leader-known';
-  // A vote question of a newer term finds the vote of that term free.
+  // An ignored request leaves the voter in its old term, whose vote would not count in the request's newer term.
   const own = verdict.type === 'VoteIgnored' && asked > term ? 0 : vote;
   const free = RULES.mayVote(own, leader ? node : NONE, candidate, laterPre);
   const detail = laterPre
@@ -128,7 +132,7 @@ function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: 
   return leader ? check(free, 'leader-known', words.free, detail) : check(free, 'already-voted', words.free, detail, { rule: 'mayVote' });
 }
 
-/** A vote was given: is it durable, and has it arrived? */
+/** Checks that a granted vote is durable, and that the reply has reached the candidate. */
 function answerChecks(verdict: Verdict, found: Frame, context: WhyNotContext): readonly Check[] {
   const { frame, text } = context;
   const words = text.why.not.voting;
@@ -137,15 +141,16 @@ function answerChecks(verdict: Verdict, found: Frame, context: WhyNotContext): r
   const pre = verdict.voteType === 'MsgPreVote';
   const voter = nodeOf(frame.nodes, node);
   const type = pre ? 'MsgPreVoteResp' : 'MsgVoteResp';
-  const fits = ({ message }: Flight) => message.type === type && message.term === term && message.from === node && message.to === candidate;
-  const arrived = lastArrival(context, node, candidate, fits, found.number);
-  const isSent = lookBack(context, (each) => sendsIn(each, fits), found.number) !== undefined;
+  const matches = ({ message }: Flight) =>
+    message.type === type && message.term === term && message.from === node && message.to === candidate;
+  const arrived = lastArrival(context, node, candidate, matches, found.number);
+  const isSent = lookBack(context, (each) => sendsIn(each, matches), found.number) !== undefined;
   const unsent = isSent ? undefined : (unsentCause(context, node, found) ?? { reason: 'down', detail: words.crashed(node) });
   // A reply that was sent was persisted first, whatever has happened to the disk since.
   const durable = pre || unsent === undefined || voter === undefined || (unsent.reason !== 'down' && !isWriting(voter, term, candidate));
-  const flight = flightBetween(frame, node, candidate, [type], fits);
-  const way = linkCheck(context, node, candidate, [type]);
-  const lost = way.holds ? { reason: 'lost', detail: words.notArrived(candidate) } : way;
+  const flight = flightBetween(frame, node, candidate, [type], matches);
+  const link = linkCheck(context, node, candidate, [type]);
+  const lost = link.holds ? { reason: 'lost', detail: words.notArrived(candidate) } : link;
   const missing = flight === undefined ? (asWriting(unsent) ?? lost) : flightText(context, flight);
   const writing = durable ? words.durableDetail : unsent?.reason === 'disk' ? words.writing(node) : missing.detail;
   return [
@@ -156,24 +161,27 @@ function answerChecks(verdict: Verdict, found: Frame, context: WhyNotContext): r
   ];
 }
 
-function sendsIn({ flights, number }: Frame, fits: (flight: Flight) => boolean): boolean {
-  return flights.some((flight) => flight.sentIn === number && fits(flight));
+function sendsIn({ flights, number }: Frame, matches: (flight: Flight) => boolean): boolean {
+  return flights.some((flight) => flight.sentIn === number && matches(flight));
 }
 
+/** Renames the reason 'disk' to 'writing', which the answers about votes use. */
 function asWriting(cause: Cause | undefined): Cause | undefined {
   return cause?.reason === 'disk' ? { ...cause, reason: 'writing' } : cause;
 }
 
-/** It was never asked, or not in this election. */
+/** Builds the answer for a node that has not decided about a request from this candidate in the current election. */
 function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
   const words = text.why.not.voting;
-  const stander = nodeOf(frame.nodes, candidate);
-  const stands = standsNow(stander);
-  const detail = stands ? words.standsFor(candidate, askedTerm(stander), stander.state === 'StatePreCandidate') : words.nobodyStands;
+  const candidateNode = nodeOf(frame.nodes, candidate);
+  const stands = isCampaigning(candidateNode);
+  const detail = stands
+    ? words.standsFor(candidate, askedTerm(candidateNode), candidateNode.state === 'StatePreCandidate')
+    : words.nobodyStands;
   const flight = flightBetween(frame, candidate, node, ['MsgVote', 'MsgPreVote']);
-  const way = linkCheck(context, candidate, node, [stander?.state === 'StatePreCandidate' ? 'MsgPreVote' : 'MsgVote']);
-  const where = flight === undefined ? (way.holds ? notAskedYet(node, candidate, context) : way) : flightText(context, flight);
+  const link = linkCheck(context, candidate, node, [candidateNode?.state === 'StatePreCandidate' ? 'MsgPreVote' : 'MsgVote']);
+  const where = flight === undefined ? (link.holds ? notAskedYet(node, candidate, context) : link) : flightText(context, flight);
   const checks = [
     check(stands, 'nobody-stands', words.stands, detail),
     upCheck(context, nodeOf(frame.nodes, node), node),
@@ -185,7 +193,10 @@ function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNo
   return answerOf(title, checkGroups, { reason: 'not-asked', answer: words.notAsked(candidate, node) });
 }
 
-/** A candidate sends its requests only after it has persisted its own vote. */
+/**
+ * Explains why no request is in flight on an open link. It may be lost, or the candidate may still be persisting its own vote, which it
+ * does before it sends requests.
+ */
 function notAskedYet(node: NodeId, candidate: NodeId, context: WhyNotContext): Cause {
   const words = context.text.why.not.voting;
   const starts = ({ facts }: Frame): boolean =>
@@ -195,9 +206,9 @@ function notAskedYet(node: NodeId, candidate: NodeId, context: WhyNotContext): C
   const notAsked = { reason: 'not-asked', detail: words.notAsked(candidate, node) };
   if (started === undefined || request?.type !== 'VoteRequested') return notAsked;
   const term = request.voteType === 'MsgPreVote' ? request.term + 1 : request.term;
-  const fits = ({ message }: Flight): boolean =>
+  const matches = ({ message }: Flight): boolean =>
     message.type === request.voteType && message.from === candidate && message.to === node && message.term === term;
-  if (lookBack(context, (each) => sendsIn(each, fits), started.number) !== undefined)
+  if (lookBack(context, (each) => sendsIn(each, matches), started.number) !== undefined)
     return { reason: 'lost', detail: words.noReply(candidate, node) };
   return asWriting(unsentCause(context, candidate, started)) ?? notAsked;
 }
@@ -207,7 +218,7 @@ function candidateCheckGroup(candidate: NodeId, { frame, text }: WhyNotContext):
   const node = nodeOf(frame.nodes, candidate);
   if (node === undefined) return undefined;
   const title = words.groupTitles.candidate(candidate);
-  if (!standsNow(node)) {
+  if (!isCampaigning(node)) {
     return { title, checks: [check(false, 'moved', words.voting.stands, words.voting.moved(candidate, text.screen.role[roleOf(node)]))] };
   }
   const granted = new Set(node.votes.filter((vote) => vote.granted).map((vote) => vote.id));

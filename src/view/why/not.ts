@@ -1,7 +1,9 @@
 /**
- * Why something does not happen. Each question has its conditions, in the order in which they must hold; all are shown, and the first that
- * does not hold is the answer. Conditions are rules of the core (raft/rules.ts) applied to what frames show, as the leader believes it and
- * as the follower knows it: the two differ, and that is often the answer.
+ * Answers "why not?" questions. Each question has a list of conditions, in the order in which they must hold. All of them are shown, and
+ * the first that fails is the answer.
+ *
+ * The conditions apply the core's rules (raft/rules.ts) to the frames. They are grouped by what each node knows, because a difference
+ * between the leader's and the follower's knowledge is often the answer.
  */
 import { assertNever } from '#raft';
 import type { Question, WhyNot, WhyNotContext } from './not-checks.ts';

@@ -1,4 +1,7 @@
-/** The drawing: clients at the left, their calls over time at the right, scrolled by the browser itself; only what is near the window is drawn. */
+/**
+ * The diagram of calls, with the clients on the left and their calls over time on the right. The browser scrolls it natively, and only the
+ * part near the viewport is rendered.
+ */
 
 import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { CallRecord } from '#sim';
@@ -13,13 +16,13 @@ import { Foot } from './foot.tsx';
 import { useGoTo } from './use-go-to.ts';
 import { nextCall } from './walk.ts';
 
-/** Pixels of the column with the clients' names. */
-const NAMES = 64;
+/** The width of the column of client names, in pixels. */
+const NAMES_WIDTH = 64;
 
 interface FigureProps {
   readonly calls: readonly CallRecord[];
   readonly verdicts: ReadonlyMap<string, KeyVerdict>;
-  /** A call to be brought into view and pointed at. */
+  /** The number of a call to scroll to, highlight and focus. `onShown` is called when its bar is found. */
   readonly wanted: number | undefined;
   readonly onShown: () => void;
 }
@@ -28,9 +31,9 @@ export function Figure({ calls, verdicts, wanted, onShown }: FigureProps) {
   const text = useWords(CALLS_WORDS);
   const words = text.history;
   const [box, size] = useBox();
-  const seen = Math.max(0, size.width - NAMES);
-  const scene = useMemo(() => historyScene(text, calls, verdicts, seen), [text, calls, verdicts, seen]);
-  const view = useWindow(scene.axis.width, seen);
+  const viewportWidth = Math.max(0, size.width - NAMES_WIDTH);
+  const scene = useMemo(() => historyScene(text, calls, verdicts, viewportWidth), [text, calls, verdicts, viewportWidth]);
+  const view = useScrollWindow(scene.axis.width, viewportWidth);
   const [pointed, setPointed] = useState<number>();
   const point = useCallback((call: number | undefined) => setPointed(call), []);
   const bar = scene.bars.find(({ record }) => record.call.call === pointed);
@@ -50,7 +53,7 @@ export function Figure({ calls, verdicts, wanted, onShown }: FigureProps) {
   return (
     <div className={styles.figure}>
       <div ref={box} className={styles.box}>
-        <div className={styles.names} style={{ width: NAMES, height: scene.height }} aria-hidden="true">
+        <div className={styles.names} style={{ width: NAMES_WIDTH, height: scene.height }} aria-hidden="true">
           {scene.rows.map(({ client, top, height }) => (
             <span key={client} style={{ top, height }}>
               {words.client(client)}
@@ -58,7 +61,7 @@ export function Figure({ calls, verdicts, wanted, onShown }: FigureProps) {
           ))}
         </div>
         <div ref={view.scroller} className={styles.scroller} onScroll={view.onScroll}>
-          {seen > 0 && <Picture scene={scene} view={view} pointed={pointed} onPoint={point} onFocus={focus} />}
+          {viewportWidth > 0 && <Picture scene={scene} view={view} pointed={pointed} onPoint={point} onFocus={focus} />}
         </div>
       </div>
       <Foot record={bar?.record} place={bar?.point?.place} blocked={bar?.blocked === true} />
@@ -68,7 +71,7 @@ export function Figure({ calls, verdicts, wanted, onShown }: FigureProps) {
 
 interface PictureProps {
   readonly scene: HistoryScene;
-  readonly view: Window;
+  readonly view: ScrollWindow;
   readonly pointed: number | undefined;
   readonly onPoint: (call: number | undefined) => void;
   readonly onFocus: (bar: HistoryBar) => void;
@@ -82,7 +85,7 @@ function Picture({ scene, view, pointed, onPoint, onFocus }: PictureProps) {
   const shown = scene.bars.filter(({ from, to }) => to >= view.from && from <= view.to);
   const stop = shown.find(({ record }) => record.call.call === pointed) ?? shown.findLast(({ record }) => record.call.askedIn <= cursor);
   const press = (event: KeyboardEvent<SVGSVGElement>) => {
-    // Not the one that the pointer rests on.
+    // Keys act on the focused call, which may differ from the call under the pointer.
     const focused = event.target instanceof SVGElement ? Number(event.target.dataset.call) : undefined;
     const at = scene.bars.find(({ record }) => record.call.call === focused);
     if (at === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -120,8 +123,8 @@ function Picture({ scene, view, pointed, onPoint, onFocus }: PictureProps) {
   );
 }
 
-/** Stands at the moment shown, and is kept in view where it was in view. */
-function Playhead({ scene, view: { follow } }: { readonly scene: HistoryScene; readonly view: Window }) {
+/** Draws a line at the current time. If the line was visible, the diagram scrolls to keep it visible. */
+function Playhead({ scene, view: { follow } }: { readonly scene: HistoryScene; readonly view: ScrollWindow }) {
   const frame = useFrame();
   const now = useShownTime(frame);
   const x = xAt(scene.axis, frame.number, now);
@@ -129,48 +132,53 @@ function Playhead({ scene, view: { follow } }: { readonly scene: HistoryScene; r
   return <line className={styles.playhead} x1={x} x2={x} y1={0} y2={scene.height} />;
 }
 
-interface Window {
+interface ScrollWindow {
   readonly scroller: React.RefObject<HTMLDivElement | null>;
-  /** Pixels between which all is drawn. */
+  /** The range of x coordinates that is rendered. */
   readonly from: number;
   readonly to: number;
   readonly onScroll: () => void;
+  /** Scrolls a range of x coordinates into view, unless enough of its beginning is already visible. */
   readonly reveal: (from: number, to: number) => void;
-  /** Scrolls on when the playhead leaves the window by going on. */
+  /** Scrolls to the playhead at `x` if it has just left the viewport. */
   readonly follow: (x: number) => void;
-  /** A call that is not drawn yet gets the focus when it is. */
+  /** Focuses a call's bar after the next render that includes it. */
   readonly focusSoon: (call: number) => void;
 }
 
-function useWindow(width: number, seen: number): Window {
+/**
+ * Tracks the scroll position of a diagram that is `width` pixels wide. The rendered range moves in steps of half a viewport, so that most
+ * scroll events cause no render.
+ */
+function useScrollWindow(width: number, viewportWidth: number): ScrollWindow {
   const scroller = useRef<HTMLDivElement>(null);
   const wanted = useRef<number>(undefined);
-  const before = useRef(0);
-  const step = Math.max(100, Math.round(seen / 2));
+  const previousX = useRef(0);
+  const step = Math.max(100, Math.round(viewportWidth / 2));
   const [slot, setSlot] = useState(0);
   const onScroll = useCallback(() => {
     if (scroller.current !== null) setSlot(Math.floor(scroller.current.scrollLeft / step));
   }, [step]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a drawing of another width stands elsewhere.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new width can change the scroll position.
   useLayoutEffect(onScroll, [width, onScroll]);
   const reveal = useCallback(
     (from: number, to: number) => {
       const element = scroller.current;
       if (element === null) return;
       const left = element.scrollLeft;
-      if (from < left || Math.min(to, from + seen / 2) > left + seen) element.scrollLeft = from - seen / 4;
+      if (from < left || Math.min(to, from + viewportWidth / 2) > left + viewportWidth) element.scrollLeft = from - viewportWidth / 4;
       onScroll();
     },
-    [seen, onScroll],
+    [viewportWidth, onScroll],
   );
   const follow = useCallback(
     (x: number) => {
       const left = scroller.current?.scrollLeft ?? 0;
-      const wasSeen = before.current >= left && before.current <= left + seen;
-      before.current = x;
-      if (wasSeen && (x < left || x > left + seen)) reveal(x, x);
+      const wasVisible = previousX.current >= left && previousX.current <= left + viewportWidth;
+      previousX.current = x;
+      if (wasVisible && (x < left || x > left + viewportWidth)) reveal(x, x);
     },
-    [seen, reveal],
+    [viewportWidth, reveal],
   );
   const focusSoon = useCallback((call: number) => {
     wanted.current = call;

@@ -1,4 +1,4 @@
-/** Is it linearizable? The verdict of one key with its reason, and the choice of a key. */
+/** Shows whether a key's history is linearizable and why, and lets the user choose a key. */
 
 import type { CallRecord } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
@@ -19,7 +19,7 @@ const ICONS: Readonly<Record<KeyVerdict['verdict'], IconName>> = {
 
 interface VerdictLineProps {
   readonly line: KeyLine;
-  /** The verdict is about so many keys, of which this is the worst. */
+  /** The number of keys that the verdict covers. `line` is the key with the worst verdict among them. */
   readonly keys: number;
   readonly onAgain: () => void;
   readonly onShow: (record: CallRecord) => void;
@@ -29,16 +29,16 @@ export function VerdictLine({ line: { key, calls, verdict }, keys, onAgain, onSh
   const text = useWords(CALLS_WORDS);
   const words = text.history;
   const name = words.verdict[verdict.verdict];
-  const fine = verdict.verdict === 'linearizable';
+  const isLinearizable = verdict.verdict === 'linearizable';
   const blocked = verdict.verdict === 'illegal' ? calls.find(({ call }) => call.call === verdict.blocked) : undefined;
   return (
     <div className={styles.verdict} data-verdict={verdict.verdict}>
       <div role="status">
         <strong className={styles.name}>
           <Icon name={ICONS[verdict.verdict]} size={16} />
-          {keys === 1 || fine ? name : words.key(key, name)}
+          {keys === 1 || isLinearizable ? name : words.key(key, name)}
         </strong>
-        <p className={styles.reason}>{keys > 1 && fine ? words.allKeysPlaced(keys) : verdictText(text, calls, verdict)}</p>
+        <p className={styles.reason}>{keys > 1 && isLinearizable ? words.allKeysPlaced(keys) : verdictText(text, calls, verdict)}</p>
       </div>
       {blocked !== undefined && <Button onClick={() => onShow(blocked)}>{words.show(blocked.call.askedIn)}</Button>}
       {verdict.verdict === 'failed' && <Button onClick={onAgain}>{words.again}</Button>}
@@ -48,7 +48,7 @@ export function VerdictLine({ line: { key, calls, verdict }, keys, onAgain, onSh
 
 interface KeyChoiceProps {
   readonly lines: readonly KeyLine[];
-  /** Undefined: all. */
+  /** The chosen key, or undefined if all keys are shown. */
   readonly chosen: string | undefined;
   readonly onChoose: (key: string | undefined) => void;
 }

@@ -1,4 +1,4 @@
-/** The history of client calls as a picture: all calls up to the head, the verdict of each key, and the moment shown. */
+/** Draws the history of client calls for export as a picture, with each key's verdict and a playhead at the current time. */
 
 import type { Drawing, Ink, Shape } from '#view/drawing';
 import { filled, headed, layer, MARGIN, rectangle, stroke, widthOf, word } from '#view/drawing';
@@ -7,22 +7,22 @@ import type { HistoryBar, HistoryScene } from './scene.ts';
 import { capsPath, RULER, spanPath } from './scene.ts';
 import type { KeyLine } from './verdict.ts';
 
-/** Pixels of a key's line above the calls. */
-const LINE = 20;
+/** The height of each key's verdict line above the calls, in pixels. */
+const LINE_HEIGHT = 20;
 
-/** `shown`: pixels along the axis of the moment shown. */
-export function callsDrawing(scene: HistoryScene, keys: readonly KeyLine[], shown: number, text: CallsText, title: string): Drawing {
+/** Returns the drawing. `playheadX` is the position of the current time on the axis, in pixels. */
+export function callsDrawing(scene: HistoryScene, keys: readonly KeyLine[], playheadX: number, text: CallsText, title: string): Drawing {
   const words = text.history;
   const left = MARGIN + Math.max(...scene.rows.map(({ client }) => widthOf(words.client(client)))) + 10;
   const verdicts = keys.map(({ key, verdict: { verdict } }, i) => {
     const ink: Ink = verdict === 'linearizable' ? 'good' : verdict === 'illegal' ? 'violation' : 'ink-muted';
-    return word(MARGIN, i * LINE + 12, words.key(key, words.verdict[verdict]), ink, { anchor: 'start', bold: true });
+    return word(MARGIN, i * LINE_HEIGHT + 12, words.key(key, words.verdict[verdict]), ink, { anchor: 'start', bold: true });
   });
-  const top = keys.length * LINE + 4;
+  const top = keys.length * LINE_HEIGHT + 4;
   const names = scene.rows.map(({ client, top: y, height }) =>
     word(-10, y + height / 2 + 4, words.client(client), 'ink-muted', { anchor: 'end' }),
   );
-  const playhead = stroke(`M${Math.round(shown)} 0V${scene.height}`, 'accent', 1.5);
+  const playhead = stroke(`M${Math.round(playheadX)} 0V${scene.height}`, 'accent', 1.5);
   const calls = [...groundShapes(scene, text), ...scene.bars.flatMap(barShapes), playhead];
   const widest = Math.max(0, ...keys.map(({ key, verdict }) => widthOf(words.key(key, words.verdict[verdict.verdict]))));
   const width = Math.max(left + scene.axis.width, widest + MARGIN) + MARGIN;
@@ -66,7 +66,7 @@ function spanShapes(span: string, { fate, reads, blocked }: HistoryBar): readonl
   return [filled(span, 'surface'), filled(span, reads ? 'message-read' : 'message-append', { opacity })];
 }
 
-/** When it may have taken effect, and its number in the order. */
+/** Draws a call's linearization point, with the call's position in the order below it. */
 function pointShapes(x: number, y: number, place: number): readonly Shape[] {
   const left = Math.round(10 * (x - 5)) / 10;
   return [

@@ -1,6 +1,6 @@
 /**
- * The drawing of a history, as in the papers on linearizability: a row for each client, a bar for each call from asking to answer, and on each
- * bar the moment at which the call may have taken effect.
+ * Lays out a history as in the papers on linearizability. Each client has a row, each call has a bar from request to response, and a point
+ * on the bar marks when the call may have taken effect.
  */
 import type { NodeId } from '#raft';
 import type { CallRecord } from '#sim';
@@ -15,13 +15,14 @@ export interface HistoryBar {
   readonly label: string;
   readonly fate: CallFate;
   readonly reads: boolean;
+  /** The x coordinates of the bar's ends. */
   readonly from: number;
   readonly to: number;
-  /** The middle of the bar. */
+  /** The y coordinate of the bar's centre line. */
   readonly y: number;
-  /** The moment of its effect, and its number in the order of its key. */
+  /** The linearization point: its x coordinate, and the call's position in the order of its key, from 1. */
   readonly point: { readonly x: number; readonly place: number } | undefined;
-  /** The first call that has no place. */
+  /** True if this is the first call that cannot be placed in a legal order. */
   readonly blocked: boolean;
 }
 
@@ -36,25 +37,28 @@ export interface HistoryScene {
   readonly ruler: Ruler;
   readonly height: number;
   readonly rows: readonly ClientRow[];
-  /** In the order asked. */
+  /** The bars, in the order in which their calls were sent. */
   readonly bars: readonly HistoryBar[];
-  /** One line for each key, from effect to effect. */
+  /** An SVG path for each key, which connects its linearization points in order. */
   readonly threads: readonly string[];
-  /** From the end of what stands to the beginning of the call that does not see it, where one was over before the other began. */
+  /** SVG paths from the end of a write to the start of the blocked call that contradicts it, if the write ended before that call began. */
   readonly conflicts: readonly string[];
 }
 
-/** Pixels: the ruler on top, one bar with its label above and its number below, and the room between clients. */
+/** The height of the ruler. All lengths here are in pixels. */
 export const RULER = 24;
+/** The height of a lane, which holds a bar with its label above it and its position below it. */
 const LANE = 50;
+/** The distance from the top of a lane to the centre line of its bar. */
 const MIDDLE = 27;
-const BETWEEN = 6;
+const ROW_GAP = 6;
 /** The padding of a label. */
-const ROUND = 14;
-/** A bar without an answer goes on so far behind what is known of it. */
+const LABEL_PADDING = 14;
+/** The length by which an unanswered call's bar extends beyond its last known point. */
 const TAIL = 30;
-/** Two effects stand so far apart, where the bars allow it, and from the ends of a bar. */
-const APART = 18;
+/** The preferred distance between two linearization points. */
+const POINT_GAP = 18;
+/** The preferred distance between a linearization point and the ends of its bar. */
 const INSET = 9;
 
 export function historyScene(
@@ -93,12 +97,12 @@ export function historyScene(
   return { axis, ruler: callRuler(axis), height, rows, bars, threads: threadsOf(bars, verdicts), conflicts: conflictsOf(bars, verdicts) };
 }
 
-/** The bar itself; open at the right where nobody knows where it ends. */
+/** Returns the SVG path of a bar's outline. It is open on the right if the call is pending or its outcome is unknown. */
 export function spanPath({ fate, from, to, y }: HistoryBar): string {
   return isOpen(fate) ? `M${to} ${y - 5}H${from}V${y + 5}H${to}` : `M${from} ${y - 5}H${to}V${y + 5}H${from}Z`;
 }
 
-/** Its ends: asking and answer, or an arrow where there is none. */
+/** Returns the SVG path of a bar's end marks. An arrowhead replaces the right mark if the call has no response. */
 export function capsPath({ fate, from, to, y }: HistoryBar): string {
   return `M${from} ${y - 8}V${y + 8}${isOpen(fate) ? `M${to - 5} ${y - 4}L${to} ${y}L${to - 5} ${y + 4}` : `M${to} ${y - 8}V${y + 8}`}`;
 }
@@ -113,20 +117,23 @@ interface Extent {
 }
 
 function lengthOf(label: string): number {
-  return codeWidth(label, 12) + ROUND;
+  return codeWidth(label, 12) + LABEL_PADDING;
 }
 
 function extentOf(axis: CallAxis, { call, endedIn }: CallRecord, point: number | undefined): Extent {
   const from = xAt(axis, call.askedIn, call.askedAt);
-  // One that waits goes on as far as there is room, and makes none.
+  // A pending call reserves only a short tail. `historyScene` later extends its bar over the free space.
   if (endedIn === undefined) return { from, to: Math.max(from, point ?? 0) + TAIL };
   const to = Math.max(from + 4, xAt(axis, endedIn, call.endedAt));
   return call.status === 'unknown' ? { from, to: Math.min(axis.width, Math.max(to, point ?? 0) + TAIL) } : { from, to };
 }
 
-/** Rows of clients, ascending; calls of one client that would cover each other stand below each other. */
+/**
+ * Arranges the calls in one row for each client, ordered by ID. Overlapping calls of a client go into separate lanes of its row. For each
+ * call, `tops` is the top of its lane, and `nexts` is the x coordinate just before the next call in that lane.
+ */
 function stack(calls: readonly CallRecord[], extents: readonly Extent[]) {
-  /** The call that was put last into each lane. */
+  /** For each client, the index of the last call in each of its lanes. */
   const lanes = new Map<NodeId, number[]>();
   const nexts: number[] = [];
   const laneOf = calls.map(({ client }, i) => {
@@ -136,7 +143,7 @@ function stack(calls: readonly CallRecord[], extents: readonly Extent[]) {
     const found = last.findIndex((before) => (extents[before]?.to ?? 0) <= from);
     const lane = found < 0 ? last.length : found;
     const before = last[lane];
-    if (before !== undefined) nexts[before] = from - ROUND / 2;
+    if (before !== undefined) nexts[before] = from - LABEL_PADDING / 2;
     last[lane] = i;
     return lane;
   });
@@ -144,7 +151,7 @@ function stack(calls: readonly CallRecord[], extents: readonly Extent[]) {
   const rows = [...lanes]
     .sort(([a], [b]) => a - b)
     .map(([client, last]): ClientRow => {
-      const row = { client, top, height: last.length * LANE + BETWEEN };
+      const row = { client, top, height: last.length * LANE + ROW_GAP };
       top += row.height;
       return row;
     });
@@ -154,8 +161,8 @@ function stack(calls: readonly CallRecord[], extents: readonly Extent[]) {
 }
 
 /**
- * When each call of an order may have taken effect: within its bar, after those before it. Where the run shows when a machine first applied it, as
- * near to that as the order allows, else in the middle.
+ * Chooses a linearization point for each ordered call, within its bar and not before the previous point. The point is as near as the order
+ * allows to the frame in which a node first applied the call, or otherwise to the middle of the bar.
  */
 function pointsOf(
   axis: CallAxis,
@@ -176,7 +183,7 @@ function pointsOf(
       const last = latest[i] as number;
       const first = Math.max(from, before);
       const inset = Math.min(INSET, (to - from) / 3);
-      const apart = i === 0 ? first : Math.max(first, Math.min(before + APART, last));
+      const apart = i === 0 ? first : Math.max(first, Math.min(before + POINT_GAP, last));
       const x = Math.min(last, Math.max(apart, Math.min(to - inset, Math.max(from + inset, wanted))));
       points.set(call.call, { x, place: i + 1 });
       before = x;
@@ -185,6 +192,7 @@ function pointsOf(
   return points;
 }
 
+/** The range in which a linearization point may lie, with its preferred x coordinate. */
 interface Span extends Extent {
   readonly wanted: number;
 }
@@ -200,7 +208,7 @@ function spanOf(axis: CallAxis, { call, endedIn, appliedIn }: CallRecord): Span 
   return { from, to, wanted: low.x + ((high.x - low.x) * (appliedIn - low.frame)) / (high.frame - low.frame) };
 }
 
-/** The latest place for each effect that leaves room for those after it. */
+/** Returns the largest x coordinate for each linearization point that leaves room for the points after it. */
 function latestOf(spans: readonly Span[]): readonly number[] {
   const latest: number[] = [];
   let earliest = 0;
@@ -211,7 +219,7 @@ function latestOf(spans: readonly Span[]): readonly number[] {
   let after = Number.POSITIVE_INFINITY;
   for (let i = spans.length - 1; i >= 0; i -= 1) {
     const { to } = spans[i] as Span;
-    after = Math.min(to, Math.max(firsts[i] as number, after - APART), after);
+    after = Math.min(to, Math.max(firsts[i] as number, after - POINT_GAP), after);
     latest[i] = after;
   }
   return latest;

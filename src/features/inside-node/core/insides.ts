@@ -1,4 +1,7 @@
-/** What happens inside a machine in one event, in substeps: read off the frames of the run, which stay as they are. */
+/**
+ * Derives the substeps of a run's events from its frames, without changing the run. It keeps for each node the state that the next event's
+ * substeps depend on.
+ */
 
 import type { Index, NodeId } from '#raft';
 import { type ClusterSetup, type Frame, type FrameNumber, lastAtMost, stillTrue } from '#sim';
@@ -7,21 +10,25 @@ import { readEvent } from './read.ts';
 import { type ReplacedLog, replacedAfter } from './replaced-log.ts';
 import type { Substep } from './step.ts';
 
-/** What is remembered of a machine after one of its events. */
+/** The state that is kept for a node after one of its events. */
 interface Remembered {
   readonly frame: FrameNumber;
   readonly memory: ReaderMemory;
   readonly replaced: ReplacedLog | undefined;
 }
 
-/** Up to `last`. Its lists are shared by the insides of one run and only ever added to. */
+/**
+ * The kept states of all nodes, up to the frame `last`. Extending an `Insides` appends to its lists, which the old and the new one share.
+ */
 export interface Insides {
   readonly setup: ClusterSetup;
   readonly last: Frame;
   readonly machines: ReadonlyMap<NodeId, readonly Remembered[]>;
 }
 
-/** Up to frame `head`. A run that was cut and went another way is told by its frames: then all is read anew. */
+/**
+ * Extends `known` up to frame `head`. If the setup has changed or the run has branched before `known.last`, reads the run from its start.
+ */
 export function extendInsides(
   known: Insides | undefined,
   setup: ClusterSetup,
@@ -67,20 +74,22 @@ function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
   );
 }
 
-/** The substeps of a frame; none, if nothing happened inside a machine. */
+/** Returns the substeps of a frame. There are none if its event happens outside the nodes. */
 export function substepsIn(insides: Insides, previous: Frame, frame: Frame): readonly Substep[] {
   const machine = machineOf(frame);
   if (isLocalRead(insides.setup, frame)) return LOCAL_READ;
   return machine === 0 ? [] : readEvent(insides.setup, previous, frame, machine, memoryOf(insides, machine, previous.number)).steps;
 }
 
-/** Where the step stands that a lesson names by its kind; the first where there is none. */
+/**
+ * Returns the index of the substep that a lesson names by its kind and its occurrence (`place`, from 1), or 0 if there is no such substep.
+ */
 export function stepOf(steps: readonly Substep[], wanted: { readonly kind: string; readonly place: number }): number {
   const places = steps.flatMap(({ kind }, at) => (kind === wanted.kind ? [at] : []));
   return places[wanted.place - 1] ?? 0;
 }
 
-/** The last entry that a machine had handed out to be written, as of a frame. */
+/** Returns the index of the last entry that the node had passed to its storage by the end of `frame`. */
 export function writtenBy(insides: Insides, machine: NodeId, frame: FrameNumber): Index {
   return memoryOf(insides, machine, frame).written;
 }
@@ -89,7 +98,7 @@ export function replacedLog(insides: Insides, machine: NodeId, frame: FrameNumbe
   return rememberedAt(insides, machine, frame)?.replaced;
 }
 
-/** What was typed at a machine and goes on after a frame, the newest last. */
+/** Returns the command lines that are still running in the node's terminal after `frame`, oldest first. */
 export function typedAt(insides: Insides, machine: NodeId, frame: FrameNumber): readonly string[] {
   return [...memoryOf(insides, machine, frame).typed.values()];
 }
@@ -103,7 +112,7 @@ function rememberedAt({ machines }: Insides, machine: NodeId, frame: FrameNumber
   return list[lastAtMost(list.length, (place) => list[place]?.frame ?? 0, frame)];
 }
 
-/** The machine that an event takes place in; 0: none. */
+/** Returns the node in which the frame's event happens, or 0 if there is none. */
 export function machineOf({ event }: Frame): NodeId {
   return event.type === 'origin' || event.type === 'call-timeout' ? 0 : event.node;
 }

@@ -1,10 +1,13 @@
-/** Which messages the core of a machine has made in one event, beside those of a leader: told by the event and by what the core noticed. */
+/**
+ * Infers the types of the requests and replies that a node's core created in one event, from the event and its facts. Messages that only a
+ * leader sends are not covered.
+ */
 import type { AnyFact } from '#node';
 import type { MessageType } from '#raft';
 import type { CommandWith, FrameEvent, NodeView } from '#sim';
 import type { SubstepKind } from './step.ts';
 
-/** The kind of step with which each command for the core begins. A client's request has steps of its own. */
+/** The kind of the first substep for each command that goes to the core. A client's request has substeps of its own. */
 export const INPUTS: Record<Exclude<CommandWith<{ scope: 'region' }>['type'], 'request'>, SubstepKind> = {
   'report-snapshot': 'report',
   'report-unreachable': 'report',
@@ -16,14 +19,14 @@ export const INPUTS: Record<Exclude<CommandWith<{ scope: 'region' }>['type'], 'r
   split: 'order',
 };
 
-/** What only leaders say. */
-const LEADERS: readonly MessageType[] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap', 'MsgTimeoutNow', 'MsgReadIndexResp'];
+/** The message types that only a leader sends. */
+const LEADER_MESSAGES: readonly MessageType[] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap', 'MsgTimeoutNow', 'MsgReadIndexResp'];
 
 export function isLeaderMessage(type: MessageType): boolean {
-  return LEADERS.includes(type);
+  return LEADER_MESSAGES.includes(type);
 }
 
-/** By that fact. */
+/** Returns the type of the vote request or vote reply that the core creates together with this fact, if any. */
 export function messageTypeOfFact(fact: AnyFact): MessageType | undefined {
   switch (fact.type) {
     case 'VoteRequested':
@@ -36,8 +39,8 @@ export function messageTypeOfFact(fact: AnyFact): MessageType | undefined {
   }
 }
 
-/** Facts after which nothing is answered or passed on. */
-const SILENCE: readonly AnyFact['type'][] = [
+/** Facts that mean that the core neither replied to its input nor forwarded it. */
+const NO_MESSAGE_FACTS: readonly AnyFact['type'][] = [
   'LowerTermIgnored',
   'ProposalHeld',
   'ProposalDroppedNoLeader',
@@ -46,7 +49,10 @@ const SILENCE: readonly AnyFact['type'][] = [
   'TransferDroppedNoLeader',
 ];
 
-/** By the event itself: an answer to a leader, or a request that is passed on to it. `isRead`: a client asks to read. */
+/**
+ * Returns the type of the message that the event made the core create: a reply to a leader, or a request that a follower forwards to its
+ * leader. `was` and `now` are the node before and after the event, and `isRead` is true if a client requests a read in it.
+ */
 export function messageTypeOfEvent(
   event: FrameEvent,
   facts: readonly AnyFact[],
@@ -54,17 +60,17 @@ export function messageTypeOfEvent(
   now: NodeView,
   isRead: boolean,
 ): MessageType | undefined {
-  if (facts.some(({ type }) => SILENCE.includes(type))) return undefined;
-  if (event.type === 'deliver') return answerTo(event.flight.message.type, event.flight.message.term, was, now);
-  const follows = now.state === 'StateFollower' && now.lead !== 0;
-  if (!follows) return undefined;
-  const asks = event.type === 'command' ? event.command.type : event.type;
+  if (facts.some(({ type }) => NO_MESSAGE_FACTS.includes(type))) return undefined;
+  if (event.type === 'deliver') return responseTypeFor(event.flight.message.type, event.flight.message.term, was, now);
+  const knowsLeader = now.state === 'StateFollower' && now.lead !== 0;
+  if (!knowsLeader) return undefined;
+  const inputType = event.type === 'command' ? event.command.type : event.type;
   if (isRead) return 'MsgReadIndex';
-  if (asks === 'request' || asks === 'retry' || asks === 'conf-change' || asks === 'split') return 'MsgProp';
-  return asks === 'transfer-leader' ? 'MsgTransferLeader' : undefined;
+  if (inputType === 'request' || inputType === 'retry' || inputType === 'conf-change' || inputType === 'split') return 'MsgProp';
+  return inputType === 'transfer-leader' ? 'MsgTransferLeader' : undefined;
 }
 
-function answerTo(type: MessageType, term: number, was: NodeView, now: NodeView): MessageType | undefined {
+function responseTypeFor(type: MessageType, term: number, was: NodeView, now: NodeView): MessageType | undefined {
   switch (type) {
     case 'MsgApp':
     case 'MsgSnap':

@@ -1,36 +1,42 @@
-/** What must be remembered of a machine from one of its events to the next, to tell their order. Never changed, so that every frame can keep its own. */
+/**
+ * The state that is carried from one event of a node to the next, in order to put the substeps in order. It is immutable, so that every
+ * frame can keep its own.
+ */
 import type { Index, MessageType, RaftState, Term } from '#raft';
 import { NO_READS, type ReadTracking } from './reads.ts';
 
-/** What waits for a flush. */
+/** The work that waits for an fsync, and the node's role and term when the fsync began. */
 export interface PendingFlush {
-  /** Types of the messages that leave when it is over. */
+  /** The types of the messages that are sent when the fsync ends. */
   readonly messages: readonly MessageType[];
-  /** Their exact number, if the node has reported it. */
+  /** The exact number of waiting messages, if the node has reported it. */
   readonly count?: number | undefined;
   readonly state: RaftState;
   readonly term: Term;
-  /** Up to here entries are applied when it is over. */
+  /** The index up to which entries are applied when the fsync ends. */
   readonly commit: Index;
-  /** Reads that may be answered when it is over. */
+  /** The read calls that may be answered when the fsync ends. */
   readonly reads: ReadonlySet<number>;
 }
 
 export interface ReaderMemory {
-  /** Answers and requests that the core has made since the last Ready, by their type. What a leader makes beside them leaves by itself. */
+  /**
+   * The types of the requests and replies that the core has created since the last Ready. Messages that only a leader sends are left out,
+   * because they normally do not wait for the disk.
+   */
   readonly made: readonly MessageType[];
-  /** By the number of the flush. */
+  /** The fsyncs in progress, by ID. */
   readonly flushes: ReadonlyMap<number, PendingFlush>;
-  /** The flush that a synchronous Ready waits for; 0: none. */
+  /** The ID of the fsync that blocks a synchronous Ready, or 0. */
   readonly waitsFor: number;
-  /** The last entry that was handed out to be written. */
+  /** The index of the last entry that was passed to the storage. */
   readonly written: Index;
-  /** The last entry that was handed out to be applied. */
+  /** The index of the last entry that was passed to the apply thread, with asynchronous storage writes. */
   readonly handed: Index;
-  /** Calls that were asked here and have no answer. */
+  /** The calls that this node has received and not yet answered. */
   readonly asked: ReadonlySet<number>;
   readonly reads: ReadTracking;
-  /** Command lines that go on at this machine, by the number of their job. */
+  /** The command lines that are running in this node's terminal, by job number. */
   readonly typed: ReadonlyMap<number, string>;
 }
 

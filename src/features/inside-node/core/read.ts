@@ -19,7 +19,7 @@ interface Reading {
   readonly memory: ReaderMemory;
 }
 
-/** `machine`: the one that the event of `frame` takes place on. */
+/** Returns the substeps of the event of `frame`, which happens in node `machine`, and the memory for that node's next event. */
 export function readEvent(setup: ClusterSetup, before: Frame, frame: Frame, machine: number, memory: ReaderMemory): Reading {
   const [was, now] = [before.nodes[machine - 1], frame.nodes[machine - 1]];
   if (was === undefined || now === undefined) return { steps: [], memory };
@@ -28,6 +28,10 @@ export function readEvent(setup: ClusterSetup, before: Frame, frame: Frame, mach
   return reader.reading();
 }
 
+/**
+ * Builds the substeps of one event. `was` and `now` are the node before and after the event. The facts and messages before `nextFact` and
+ * `nextFlight` already belong to a substep, and both cursors only move forwards.
+ */
 class Reader {
   private readonly isAsync: boolean;
   private readonly waitsForDisk: (type: MessageType) => boolean;
@@ -39,7 +43,7 @@ class Reader {
   private readonly steps: Substep[] = [];
   private nextFact = 0;
   private nextFlight = 0;
-  // What is remembered.
+  // The next seven fields start from the node's `ReaderMemory`, which describes them, and `reading` stores them for the next event.
   private made: readonly MessageType[];
   private flushes: ReadonlyMap<number, PendingFlush>;
   private waitsFor: number;
@@ -47,20 +51,20 @@ class Reader {
   private handed: Index;
   private asked: ReadonlySet<number>;
   private readonly readTracking: ReadTracking;
-  /** Last entry applied so far. */
+  /** The index of the last applied entry, as of the substeps so far. */
   private applied: Index;
   private hasAddedEntries = false;
-  /** So far its commit index is told. */
+  /** The commit index as of the substeps so far. */
   private addedCommit: Index;
-  /** Where a change of members lets the leader commit more: what it had committed before that. */
+  /** The leader's commit index before a configuration change in this event let it commit more. Otherwise it is the final commit index. */
   private readonly commitBefore: Index;
-  /** Entries at the end of the log that an etcd server above the core has proposed in this event, and that are not told yet. */
+  /** The number of entries at the end of the log that the etcd server proposed in this event, and that have no substep yet. */
   private serverEntries: number;
   private readonly hasServer: boolean;
   private readonly typed: ReaderMemory['typed'];
-  /** It has asked the core for what is new in this event. */
+  /** True once the etcd server's own proposal or read in this event has its substep. */
   private hasProposed = false;
-  /** What has left and not been counted: its own vote is. */
+  /** The type of the vote requests that were just sent. It is cleared when the node's own vote is considered. */
   private lastRequest: MessageType | undefined;
 
   constructor(setup: ClusterSetup, frame: Frame, was: NodeView, now: NodeView, memory: ReaderMemory) {
@@ -69,8 +73,8 @@ class Reader {
     this.frame = frame;
     this.was = was;
     this.now = now;
-    // What the network dropped is not inside, and stands last.
     this.facts = frame.facts;
+    // Duplicates are made by the network, so they are no part of what the node did.
     this.flights = sentBy(frame).filter(({ copyOf }) => copyOf === 0);
     this.made = memory.made;
     this.flushes = memory.flushes;
@@ -117,6 +121,7 @@ class Reader {
   }
 
   private command({ command, note }: Frame['event'] & { type: 'command' }): void {
+    // A note means that the command had no effect.
     if (note !== undefined) return;
     if (hasScope(command, 'region') && command.type !== 'request') return this.input(INPUTS[command.type]);
     switch (command.type) {
@@ -134,7 +139,7 @@ class Reader {
     }
   }
 
-  // How events begin.
+  // The first substeps of each kind of event.
 
   private start(): void {
     this.nextFact = this.facts.findIndex(({ type }) => type === 'Recovered') + 1;
@@ -145,7 +150,7 @@ class Reader {
     this.waitsFor = 0;
     this.asked = EMPTY_MEMORY.asked;
     if (recovered?.type === 'Recovered') {
-      // The first entries of an etcd cluster are not on the disk yet.
+      // The entries with which an etcd cluster is founded are not on the disk yet.
       this.written = Math.max(this.now.log.snapshot.index, Math.min(recovered.last.index, this.now.durable.last.index));
       this.handed = recovered.snapshot.index;
       this.applied = recovered.snapshot.index;
@@ -171,6 +176,7 @@ class Reader {
     this.input('propose', { call });
   }
 
+  /** Handles the end of the apply thread's work, with asynchronous storage writes. */
   private storedApply(): void {
     this.core();
     this.apply(this.now.applied);
@@ -198,6 +204,7 @@ class Reader {
     if (this.now.health !== 'up') this.add('stop', { facts: this.take(() => true) });
   }
 
+  /** Adds a round for each Ready, until the node waits for the disk, stops, or has nothing left to do. */
   private coreRounds(): void {
     while (true) {
       this.proposalOutcomes();
@@ -206,14 +213,14 @@ class Reader {
       const { nextFact: fact, nextFlight, applied, handed } = this;
       this.round();
       const isStuck = fact === this.nextFact && nextFlight === this.nextFlight && applied === this.applied && handed === this.handed;
-      // Whatever is left then leaves: no event may hold up the page.
+      // A round without progress would repeat forever and freeze the page, so send the remaining messages and stop.
       if (isStuck && fact >= this.facts.length) return this.send(this.flights.slice(this.nextFlight));
-      // A fact that nothing here expects: the core's own, then.
+      // Attribute an unexpected fact to the core, so that the loop can go on.
       if (isStuck) this.add('core', { facts: this.facts.slice(fact, ++this.nextFact) });
     }
   }
 
-  /** An etcd server above the core answers others, prints, and asks the core for something. False: it does nothing more in this event. */
+  /** Adds the etcd server's calls to other servers, its output and its own proposals. Returns false if there was nothing to add. */
   private addServerSteps(): boolean {
     const before = this.steps.length;
     const tried = this.take(({ type }) => type === 'EndpointTried');
@@ -222,7 +229,7 @@ class Reader {
     if (calls.length + tried.length > 0) this.add('call', { facts: tried, flights: calls });
     const printed = this.take(isTerminalFact);
     if (printed.length > 0) this.add('print', { facts: printed });
-    // Nobody leads: the core says so at once, also while the disk is busy.
+    // Without a leader, the core drops the request at once, even while the disk is busy.
     const dropped = this.take(({ type }) => type === 'ReadDroppedNoLeader' || type === 'ProposalDroppedNoLeader');
     if (dropped.length > 0) {
       this.add('propose');
@@ -236,7 +243,7 @@ class Reader {
       const to = lastIndexOf(this.now.log);
       const from = to - this.serverEntries + 1;
       this.serverEntries = 0;
-      // What it reads beside them leaves with them.
+      // The messages for any reads of the server leave together with these entries.
       this.hasProposed = true;
       this.add('propose', { from, to });
       this.add('append', { from, to });
@@ -244,7 +251,7 @@ class Reader {
     return this.steps.length > before;
   }
 
-  /** The end of the log as far as it is told. */
+  /** The last index of the log, without the server's entries that have no substep yet. */
   private get end(): Index {
     return lastIndexOf(this.now.log) - this.serverEntries;
   }
@@ -258,7 +265,7 @@ class Reader {
     return this.isAsync ? this.handed >= this.appliable() : this.applied >= this.now.applied;
   }
 
-  /** Asynchronous storage writes: only what is durable is applied. */
+  /** Returns the last index that may be applied with asynchronous storage writes, where an entry must be both committed and durable. */
   private appliable(): Index {
     return Math.min(this.now.commit, this.now.stable);
   }
@@ -281,7 +288,7 @@ class Reader {
     }
   }
 
-  /** All that follows when a Ready is durable. */
+  /** Adds the rest of a durable Ready: sending, applying up to `commit`, reads and Advance. `held` is the fsync that has ended, if any. */
   private finish(commit: Index, leaving: readonly Flight[], held?: PendingFlush): void {
     this.send(leaving);
     const installed = this.take(({ type }) => type === 'SnapshotInstalled');
@@ -291,7 +298,7 @@ class Reader {
     }
     if (!this.isAsync) this.apply(commit);
     if (this.facts.slice(0, this.nextFact).some(isOwnRemoval)) return;
-    // Where the next Ready waits for the disk, its reads wait, too.
+    // Leave later reads to the next Ready, unless it waits for the disk: it then serves none in this event, so all are this Ready's.
     const nextWaits = this.isFlush(this.facts.findIndex(({ type }, i) => i >= this.nextFact && type !== 'ReadServed'));
     this.reads(({ index, call }) => held === undefined || nextWaits || (index <= commit && held.reads.has(call)));
     const before = this.steps.length;
@@ -301,7 +308,7 @@ class Reader {
     this.snapshot();
   }
 
-  /** What only an entry that is applied later in this event lets the core say: to a new member, or that a joint configuration is left. */
+  /** Returns true if the message belongs to a later part of this event: the server's own work, or the effects of a configuration change. */
   private leavesLater(flight: Flight): boolean {
     if (isBetweenServers(flight) || this.isForLaterProposal(flight)) return true;
     const { message } = flight;
@@ -309,13 +316,13 @@ class Reader {
     return followsConfChange(message, this.facts.slice(this.nextFact), this.was);
   }
 
-  /** It carries what the server above the core asks for later in this event. */
+  /** Returns true if the message carries a proposal or read that the etcd server makes later in this event. */
   private isForLaterProposal({ message }: Flight): boolean {
     if (this.serverEntries > 0 && (message.entries.at(-1)?.index ?? 0) > this.end) return true;
     return this.hasServer && !this.hasProposed && asksTheLeader(message, this.frame, this.flights);
   }
 
-  /** False: the next flush is for what the server above the core proposes later in this event. */
+  /** Returns false if the next fsync is only for entries that the etcd server proposes later in this event. */
   private hasToSave(): boolean {
     const { was, now } = this;
     return this.serverEntries === 0 || this.end > this.written || was.term !== now.term || was.vote !== now.vote;
@@ -330,7 +337,7 @@ class Reader {
     }
   }
 
-  /** Of a Ready, not of a snapshot that was taken. */
+  /** Returns true if the fact at `at` starts the fsync of the current Ready, and not that of a snapshot or of a later proposal. */
   private isFlush(at = this.nextFact): boolean {
     return this.facts[at]?.type === 'FlushStarted' && !SNAPSHOT_FACTS.includes(this.facts[at + 1]?.type) && this.hasToSave();
   }
@@ -356,14 +363,13 @@ class Reader {
     this.add('flush', { facts: [fact] });
   }
 
+  /** Passes the newly committed and durable entries to the apply thread. */
   private hand(): void {
     const upTo = this.appliable();
     if (upTo <= this.handed) return;
     this.add('hand', { from: this.handed + 1, to: upTo });
     this.handed = upTo;
   }
-
-  // The state machine.
 
   private apply(upTo: Index): void {
     const before = this.applied;
@@ -385,7 +391,7 @@ class Reader {
     if (this.applied > before && last === this.now.applied && notifiesWatches(this.was, this.now)) this.add('watch');
   }
 
-  /** A region is split by an entry: what both sides hold is written down at once. */
+  /** Adds the substeps of a split entry, which is applied and at once saved in a snapshot. Returns false if no split is next. */
   private applySplit(upTo: Index): boolean {
     if (this.facts[this.nextFact + 1]?.type !== 'SplitOff' || this.applied >= upTo) return false;
     this.applied += 1;
@@ -406,11 +412,11 @@ class Reader {
 
   private answer(call: number, kind: SubstepKind = 'answer', facts: readonly AnyFact[] = []): void {
     this.asked = new Set([...this.asked].filter((each) => each !== call));
-    // Who stops says nothing more.
+    // A node that stops in this event sends no answer.
     if (this.now.health === 'up') this.add(kind, { call, facts });
   }
 
-  /** raftexample's core takes the proposals that have waited for a leader, and any core may drop one. */
+  /** Adds the substeps for proposals that raftexample held until it had a leader, and for requests that were dropped. */
   private proposalOutcomes(): void {
     const released = this.take(({ type }) => type === 'ProposalsReleased');
     if (released.length > 0) {
@@ -426,13 +432,11 @@ class Reader {
     const taken = this.facts[this.nextFact + 1];
     if (taken?.type !== 'SnapshotTaken') return;
     const { snapshot, compactedTo } = taken;
-    // What it stands for is not applied yet: it belongs to the next round.
+    // A snapshot of entries that are not applied yet belongs to a later round.
     if (snapshot.index > this.applied && this.applied < this.now.applied) return;
     this.add('snapshot', { facts: this.take(() => true, 2), to: snapshot.index });
     if (compactedTo > this.was.log.snapshot.index) this.add('compact', { to: compactedTo });
   }
-
-  // The core.
 
   private core(kind: SubstepKind = 'core'): void {
     const facts = this.take((fact) => this.isCoreFact(fact));
@@ -448,7 +452,10 @@ class Reader {
     if (facts.length > 0) this.add(kind, { facts });
   }
 
-  /** Its own vote counts when its requests have left; and a change of members belongs to the entry that is applied. */
+  /**
+   * Returns true if the fact belongs to the core's current substep. A node's own vote counts only after its requests are sent, and a
+   * configuration switch belongs to the substep that applies its entry.
+   */
   private isCoreFact(fact: AnyFact): boolean {
     if (fact.type === 'VoteReceived' && fact.from === this.now.id) {
       const request = fact.voteType === 'MsgVoteResp' ? 'MsgVote' : 'MsgPreVote';
@@ -457,7 +464,7 @@ class Reader {
       return hasAsked || !this.flights.slice(this.nextFlight).some(({ message }) => message.type === request);
     }
     if (fact.type === 'AutoLeaveProposed' && this.applied < this.now.applied) {
-      // Proposed when all is applied: what leaves before that has nothing of it.
+      // The core proposes this after the Ready is applied, so the messages that do not depend on it must be sent first.
       const next = this.flights[this.nextFlight];
       return next === undefined || this.leavesLater(next);
     }
@@ -468,7 +475,7 @@ class Reader {
     if (type !== undefined) this.made = [...this.made, type];
   }
 
-  /** What is new in the log, and how far it is committed now. */
+  /** Adds the substeps for the new entries and for an advance of the commit index. */
   private addLogSteps(): void {
     if (this.now.health !== 'up') return;
     if (!this.hasAddedEntries) this.addAppendStep();
@@ -477,6 +484,7 @@ class Reader {
     this.addedCommit = commit;
   }
 
+  /** Returns the commit index at this point of the event, where a configuration change may still be waiting to be applied. */
   private commitNow(): Index {
     const isAhead = this.commitBefore < this.now.commit && this.facts.some(({ type }, i) => i >= this.nextFact && type === 'ConfApplied');
     return isAhead ? this.commitBefore : this.now.commit;
@@ -487,8 +495,6 @@ class Reader {
     const last = lastBefore(this.frame, this.was, this.now);
     if (this.end > last) this.add('append', { from: last + 1, to: this.end });
   }
-
-  // Facts.
 
   private take(wanted: (fact: AnyFact) => boolean, most = Number.POSITIVE_INFINITY): readonly AnyFact[] {
     const from = this.nextFact;

@@ -1,61 +1,61 @@
-/** One substep inside a machine: something goes from one of its parts to another. */
+/** A substep is one part of an event inside a node, in which something typically moves from one component to another. */
 import type { AnyFact } from '#node';
 import type { Index } from '#raft';
 import type { Flight } from '#sim';
 
 export const SUBSTEP_KINDS = [
-  /** A client asks. */
+  /** A client's request, or input from a terminal, reaches the node. */
   'ask',
-  /** What it asked goes on to the core. */
+  /** A proposal or a read request is passed to the core. */
   'propose',
-  /** The client is told no. */
+  /** The node rejects a client's request. */
   'refuse',
-  /** A message from another machine reaches the core. */
+  /** A message from another node arrives. */
   'arrive',
-  /** The transport says how sending went. */
+  /** The transport reports the outcome of a snapshot, or that a peer is unreachable. */
   'report',
-  /** The clock moves the core. */
+  /** The clock ticks the core. */
   'tick',
-  /** An operator's order. */
+  /** An operator's command, such as a leadership transfer, reaches the node. */
   'order',
-  /** The core decides; its facts say what. */
+  /** The core makes the decisions that the substep's facts describe. */
   'core',
-  /** Entries are new in the core's log. */
+  /** The core appends entries to its log. */
   'append',
-  /** The commit index moves. */
+  /** The commit index advances. */
   'commit',
-  /** The node loop takes what is to be done. */
+  /** The node loop takes a Ready from the core. */
   'ready',
   'send',
-  /** Into the disk's cache and into MemoryStorage. */
+  /** The Ready is written to the disk's cache and to MemoryStorage. */
   'write',
-  /** A flush begins. */
+  /** An fsync begins. */
   'flush',
-  /** It is over: what was written is durable. */
+  /** The fsync ends, so the written data is durable. */
   'flushed',
-  /** A snapshot becomes the table. */
+  /** A received snapshot replaces the state machine's contents. */
   'install',
   /** Committed entries go to the thread that applies them (asynchronous storage writes). */
   'hand',
   'apply',
   'read',
   'answer',
-  /** The watches of an etcd server are told of what was applied. */
+  /** An etcd server notifies its watches of the applied changes. */
   'watch',
-  /** An etcd server calls another one, or answers it. */
+  /** An etcd server sends a gRPC request or reply to another server, or a client tries an endpoint. */
   'call',
-  /** A terminal shows something. */
+  /** A command in the terminal prints output, waits or ends. */
   'print',
-  /** The core hears that all of the Ready is done. */
+  /** Advance tells the core that the Ready has been handled. */
   'advance',
-  /** The table is written down. */
+  /** The node saves a snapshot of its state machine. */
   'snapshot',
-  /** The log's beginning goes. */
+  /** The node discards the beginning of its log. */
   'compact',
-  /** Disk to memory to core. */
+  /** The node starts, and loads its disk into MemoryStorage and the core. */
   'start',
   'stop',
-  /** Something happens to the disk itself. */
+  /** A command acts on the disk directly, as a disk fault does. */
   'disk',
 ] as const;
 
@@ -64,11 +64,13 @@ export type SubstepKind = (typeof SUBSTEP_KINDS)[number];
 export interface Substep {
   readonly kind: SubstepKind;
   readonly facts: readonly AnyFact[];
-  /** Messages that leave, or the one that arrives. */
+  /** The messages that are sent, or the one that arrives. */
   readonly flights: readonly Flight[];
-  /** Entries that it is about; 0, 0: none. */
+  /**
+   * The range of entries that the substep concerns, inclusive. Both are 0 if there is none, and a snapshot or compaction sets only `to`.
+   */
   readonly from: Index;
   readonly to: Index;
-  /** The client's call that it is about; 0: none. */
+  /** The number of the client call that the substep concerns, or 0. */
   readonly call: number;
 }

@@ -1,11 +1,17 @@
-/** What a machine had ready before something else came: told by the messages of an event alone. */
+/**
+ * Works out the order within an event from its messages: which of them waited for an fsync, and which were created before or after a
+ * configuration change.
+ */
 import type { AnyFact } from '#node';
 import { type Index, type Message, type MessageType, membersOf, type RaftState } from '#raft';
 import { type Flight, type Frame, lastIndexOf, type NodeView } from '#sim';
 import { isLeaderMessage } from './made.ts';
 import type { PendingFlush } from './memory.ts';
 
-/** The messages that had waited: they leave first. */
+/**
+ * Returns the leading `flights` that had waited for the fsync `held`. If the node has not reported their number, they are recognized by
+ * type, or as messages from the node's earlier time as leader.
+ */
 export function heldFlights(held: PendingFlush, flights: readonly Flight[]): readonly Flight[] {
   if (held.count !== undefined) return flights.slice(0, held.count);
   const waiting = [...held.messages];
@@ -13,35 +19,48 @@ export function heldFlights(held: PendingFlush, flights: readonly Flight[]): rea
   for (const flight of flights) {
     const { type, term } = flight.message;
     const at = waiting.indexOf(type);
-    const wasLeaders = held.state !== 'StateLeader' && isLeaderMessage(type) && (term < held.term || held.state === 'StateFollower');
+    const isFromTimeAsLeader =
+      held.state !== 'StateLeader' && isLeaderMessage(type) && (term < held.term || held.state === 'StateFollower');
     if (at >= 0) waiting.splice(at, 1);
-    else if (!wasLeaders) break;
+    else if (!isFromTimeAsLeader) break;
     found.push(flight);
   }
   return found;
 }
 
-/** Of a leader that applies a change of members: what its first messages say. They are made before, the others after. */
+/**
+ * Returns the commit index that a leader had before it applied a configuration change in this event, which can let it commit more. Its
+ * first MsgApp still carries that index. In all other cases, returns the node's commit index.
+ */
 export function commitBefore(facts: readonly AnyFact[], flights: readonly Flight[], { state, commit }: NodeView): Index {
   if (state !== 'StateLeader') return commit;
-  const said = flights.find(({ message }) => message.type === 'MsgApp')?.message.commit ?? commit;
-  return facts.some((fact) => fact.type === 'ConfApplied' && fact.index <= said) ? said : commit;
+  const sentCommit = flights.find(({ message }) => message.type === 'MsgApp')?.message.commit ?? commit;
+  return facts.some((fact) => fact.type === 'ConfApplied' && fact.index <= sentCommit) ? sentCommit : commit;
 }
 
-/** `waits`: by the rule, an answer of this type is sent when it is durable. */
+/**
+ * Returns true if a message of this type is sent without waiting for the Ready's fsync. `waits` is the result of the rule `waitsForDisk`
+ * for the type.
+ */
 export function leavesEarly(type: MessageType, waits: boolean, isAsync: boolean, state: RaftState): boolean {
   if (isAsync) return !waits && type !== 'MsgVote';
   return !waits && (state === 'StateLeader' || ['MsgAppResp', 'MsgVoteResp', 'MsgPreVoteResp'].includes(type));
 }
 
-/** The end of the log before the event adds entries: what a snapshot brings is none, nor what a region begins with that was split off. */
+/**
+ * Returns the last index of the log before the event appends entries. Entries that are covered by a received snapshot, or by the initial
+ * snapshot of a region that was split off, do not count as appended.
+ */
 export function lastBefore({ event, facts }: Frame, was: NodeView, { log }: NodeView): Index {
   const { index } = log.snapshot;
   if (facts.some(({ type }) => type === 'LogRestored')) return index;
   return event.type === 'boot' ? Math.max(index, lastIndexOf(was.log)) : lastIndexOf(was.log);
 }
 
-/** Whether the message goes to a member, or leaves a joint configuration, that only one of the facts still `ahead` brings about. */
+/**
+ * Returns true if the message can only have been created after one of the facts `ahead`, which have no substep yet. Such a message goes to
+ * a member that is still to be added, or carries the entry that leaves a joint configuration.
+ */
 export function followsConfChange(message: Message, ahead: readonly AnyFact[], was: NodeView): boolean {
   const isAhead = (wanted: AnyFact['type']): boolean => ahead.some(({ type }) => type === wanted);
   if (isAhead('ConfApplied') && !message.type.endsWith('Resp') && !membersOf(was.conf).includes(message.to)) return true;

@@ -4,20 +4,20 @@ import type { Frame, FrameNumber } from '#sim';
 import { type Insides, machineOf, substepsIn } from './insides.ts';
 import type { Substep, SubstepKind } from './step.ts';
 
-/** One substep on the way. */
+/** One substep on a write's path. */
 export interface WritePathStop {
   readonly frame: FrameNumber;
   readonly node: NodeId;
-  /** Which substep of the frame, from 0. */
+  /** The substep's index within the frame. */
   readonly at: number;
-  /** 1 to WRITE_STEPS; several substeps may have the same. */
+  /** The step of the path, from 1 to `WRITE_STEPS`. Several stops can share a step. */
   readonly number: number;
 }
 
 export interface WritePath {
   readonly call: number;
   readonly entry: Index;
-  /** Whose answer made the majority; 0: none so far. */
+  /** The follower whose acknowledgement completed the majority, or 0 while the entry is uncommitted. */
   readonly follower: NodeId;
   readonly stops: readonly WritePathStop[];
   /** The client has its answer, and the follower that made the majority has applied the entry. */
@@ -34,14 +34,20 @@ export function stopName({ stops }: WritePath, stop: WritePathStop): string {
   return `${stop.number}${letter}`;
 }
 
-/** Frames in which a write is looked for; one that takes longer has no way to be shown. */
-const LONGEST = 2_000;
+/** The number of frames after the request that are searched. The path of a slower write stays incomplete. */
+const MAX_FRAMES = 2_000;
 
+/**
+ * These three tables give each kind of substep its step: when the leader proposes, when a follower appends, and when the leader commits.
+ */
 const AT_LEADER: Partial<Record<SubstepKind, number>> = { ask: 1, propose: 2, append: 3, ready: 4, send: 5, write: 5, flush: 5 };
 const AT_FOLLOWER: Partial<Record<SubstepKind, number>> = { arrive: 6, append: 7, ready: 8, write: 9, flush: 9 };
 const COMMITTING: Partial<Record<SubstepKind, number>> = { arrive: 10, commit: 11, send: 12 };
 
-/** Of a client's call, as far as `insides` reaches. Undefined: the node that was asked made no entry of it, or had the entry committed alone. */
+/**
+ * Returns the path of the write `call`, requested in frame `askedIn`, as far as `insides` has read the run. Returns undefined if the node
+ * appended no entry for the call, or if it committed the entry in a later event that no traced follower's message caused.
+ */
 export function writePathOf(
   insides: Insides,
   frameAt: (number: FrameNumber) => Frame,
@@ -53,45 +59,49 @@ export function writePathOf(
   const asked = stepsAt(askedIn);
   const entry = asked.find(({ kind }) => kind === 'append')?.to;
   if (entry === undefined || asked[0]?.call !== call) return undefined;
-  const stops = numbered(asked, askedIn, leader, AT_LEADER);
+  const stops = stopsOf(asked, askedIn, leader, AT_LEADER);
+  // Each follower's stops are collected, because the commit will show only later whose acknowledgement completes the majority.
   const followers = new Map<NodeId, WritePathStop[]>();
   const seen = { saved: false, committedBy: 0, applied: false, answered: false, followed: false };
-  const end = Math.min(insides.last.number, askedIn + LONGEST);
+  const end = Math.min(insides.last.number, askedIn + MAX_FRAMES);
   for (let number = askedIn + 1; number <= end && !(seen.answered && seen.followed); number++) {
     const frame = frameAt(number);
     const node = machineOf(frame);
     if (node === 0) continue;
     const steps = stepsAt(number);
     if (node !== leader) {
-      const has = followers.get(node);
-      if (has === undefined) {
-        if (reaches(steps, 'append', entry)) followers.set(node, numbered(steps, number, node, AT_FOLLOWER));
+      const followerStops = followers.get(node);
+      if (followerStops === undefined) {
+        if (hasStepFor(steps, 'append', entry)) followers.set(node, stopsOf(steps, number, node, AT_FOLLOWER));
       } else if (seen.committedBy === 0) {
-        const saved = (frame.nodes[node - 1]?.durable.last.index ?? 0) >= entry && !has.some(({ frame }) => frame > (has[0]?.frame ?? 0));
-        if (saved) has.push(...numbered(steps, number, node, { flushed: 9, send: 9 }));
+        const saved =
+          (frame.nodes[node - 1]?.durable.last.index ?? 0) >= entry &&
+          !followerStops.some(({ frame }) => frame > (followerStops[0]?.frame ?? 0));
+        if (saved) followerStops.push(...stopsOf(steps, number, node, { flushed: 9, send: 9 }));
       }
-      if (node === seen.committedBy && !seen.followed && reaches(steps, 'apply', entry)) {
+      if (node === seen.committedBy && !seen.followed && hasStepFor(steps, 'apply', entry)) {
         seen.followed = true;
-        stops.push(...numbered(steps, number, node, { commit: 13, apply: 13 }));
+        stops.push(...stopsOf(steps, number, node, { commit: 13, apply: 13 }));
       }
       continue;
     }
-    if (seen.committedBy === 0 && reaches(steps, 'commit', entry)) {
+    if (seen.committedBy === 0 && hasStepFor(steps, 'commit', entry)) {
       const { event } = frame;
       seen.committedBy = event.type === 'deliver' ? event.flight.message.from : 0;
       const follower = followers.get(seen.committedBy);
       if (follower === undefined) return undefined;
-      stops.push(...follower, ...numbered(steps, number, leader, COMMITTING));
+      stops.push(...follower, ...stopsOf(steps, number, leader, COMMITTING));
     } else if (!seen.saved && seen.committedBy === 0 && steps[0]?.kind === 'flushed') {
       seen.saved = (frame.nodes[leader - 1]?.durable.last.index ?? 0) >= entry;
-      // What a slow disk says later than the followers do would take the story back.
-      if (seen.saved && followers.size === 0) stops.push(...numbered(steps, number, leader, { flushed: 5, advance: 5 }));
+      // The leader's fsync belongs to step 5. If it ends after a follower has appended, it is left out, so that the steps never go
+      // backwards.
+      if (seen.saved && followers.size === 0) stops.push(...stopsOf(steps, number, leader, { flushed: 5, advance: 5 }));
     }
     if (seen.committedBy > 0 && !seen.answered) {
-      const mine = steps.map((step) =>
+      const stepsOfWrite = steps.map((step) =>
         (step.kind === 'apply' && covers(step, entry)) || (step.kind === 'answer' && step.call === call) ? step : undefined,
       );
-      mine.forEach((step, at) => {
+      stepsOfWrite.forEach((step, at) => {
         if (step !== undefined) stops.push({ frame: number, node: leader, at, number: 13 });
         seen.answered ||= step?.kind === 'answer';
       });
@@ -100,7 +110,8 @@ export function writePathOf(
   return { call, entry, follower: seen.committedBy, stops, isComplete: seen.answered && seen.followed };
 }
 
-function numbered(
+/** Returns a stop for each substep whose kind has a step in `numbers`. */
+function stopsOf(
   steps: readonly Substep[],
   frame: FrameNumber,
   node: NodeId,
@@ -112,7 +123,7 @@ function numbered(
   });
 }
 
-function reaches(steps: readonly Substep[], kind: SubstepKind, entry: Index): boolean {
+function hasStepFor(steps: readonly Substep[], kind: SubstepKind, entry: Index): boolean {
   return steps.some((step) => step.kind === kind && covers(step, entry));
 }
 

@@ -1,4 +1,4 @@
-/** All lines between the parts, and the way of the step shown, with what goes along it. */
+/** Draws the lines between a node's parts, the arrows of the shown substep, and the labels that travel along those arrows. */
 
 import { useEffect, useRef } from 'react';
 import { cssOffset } from '#ui/controls/screen-matrix.ts';
@@ -77,12 +77,15 @@ function Connections({ scene: { places, peers, connections, travelling } }: { re
   );
 }
 
-/** Milliseconds on the way. */
-const LASTS = 620;
-/** The straight pieces by which a load follows its way. */
+/** The time that a label takes to travel along its arrow, in milliseconds. */
+const TRAVEL_MILLIS = 620;
+/** The number of straight segments with which the animation approximates an arrow. */
 const SAMPLES = 24;
 
-/** What goes along the ways of a step; it stands above the parts, and is gone when it has come. */
+/**
+ * Animates a label that names the substep's payload along each arrow inside the node. The label disappears on arrival, and a new `turn`
+ * restarts it.
+ */
 export function Loads({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
   const text = useWords(INSIDE_WORDS);
   const { step, arrows } = scene;
@@ -103,7 +106,7 @@ function Load({ path, text }: { readonly path: string; readonly text: string }) 
       const point = line.current?.getPointAtLength((length * i) / SAMPLES);
       return { translate: cssOffset(point?.x ?? 0, point?.y ?? 0, view), opacity: 1 };
     });
-    const animation = mark.current?.animate(keyframes, { duration: LASTS, easing: 'ease-in-out' });
+    const animation = mark.current?.animate(keyframes, { duration: TRAVEL_MILLIS, easing: 'ease-in-out' });
     return () => animation?.cancel();
   }, []);
   const width = 14 + text.length * letterWidth('label', 12);

@@ -1,4 +1,4 @@
-/** Where somebody is among the substeps of the event shown: all steps, the one shown, and how to go on. */
+/** Hooks that choose the substep to show, and that move through the substeps of an event or along the path of a write. */
 
 import { useEffect, useMemo, useReducer, useRef } from 'react';
 import type { NodeId } from '#raft';
@@ -12,10 +12,13 @@ import { sessionState } from '#ui/state/run-state.ts';
 import { type Substep, stepOf, typedAt, type WritePath, type WritePathStop, writePathOf } from '../core/index.ts';
 import { type EventInside, eventInside, insidesOf } from './event-inside.ts';
 
-/** While `follows` is set, the next step of a write may be in another node. */
+/** While `follows` is set, stepping follows the path of a write, even into another node. */
 const store = sessionState({ follows: true });
 
-/** Renders again until the copy of the run has reached the frame. */
+/**
+ * Returns the event as `node` sees it. A replay of the run supplies the Readys, so the hook renders again until that replay has reached
+ * the frame.
+ */
 export function useEventInside(frame: Frame, node: NodeId): EventInside {
   const [, retry] = useReducer((count: number) => count + 1, 0);
   const event = eventInside(useSession(), frame, node);
@@ -27,20 +30,21 @@ export function useEventInside(frame: Frame, node: NodeId): EventInside {
 }
 
 export interface ShownSubstep extends EventInside {
+  /** The index of the shown substep in `steps`. */
   readonly at: number;
-  /** A scene opens at this substep. */
+  /** True if a scene opens at this substep. */
   readonly isScene: boolean;
 }
 
 /** Steps that end an event without changing what a scene is about, unless the node counts its own vote in them. */
 const FOLLOW_UPS: readonly Substep['kind'][] = ['ready', 'advance', 'flush'];
 
-/** The event shown as this node sees it: without steps, if it is another's. */
+/** Returns the current event as `node` sees it, with the substep to show. Another node's event has no substeps. */
 export function useShown(node: NodeId): ShownSubstep {
   const event = useEventInside(useFrame(), node);
   const { frame, steps } = event;
   const place = useSessionState(({ substep }) => substep);
-  const led = useLed();
+  const lessonSubstep = useLed();
   // A scene's note describes the outcome of its event. Only an opening scene that can be walked through starts at the first step.
   const isWatched = useIsWatched();
   const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
@@ -51,11 +55,11 @@ export function useShown(node: NodeId): ShownSubstep {
           steps.findLastIndex(({ kind, facts }) => !FOLLOW_UPS.includes(kind) || facts.some(({ type }) => type === 'VoteReceived')),
         )
       : 0;
-  const wanted = led === undefined ? (place?.frame === frame.number ? place.at : initial) : stepOf(steps, led);
+  const wanted = lessonSubstep === undefined ? (place?.frame === frame.number ? place.at : initial) : stepOf(steps, lessonSubstep);
   const at = Math.min(wanted, Math.max(0, steps.length - 1));
   const session = useSession();
   const isBeyondLast = place?.frame === frame.number && steps.length > 0 && event.reading !== undefined && place.at >= steps.length;
-  // The address names the substep, so "the last" becomes its number.
+  // Stepping back asks for the last substep with an index beyond the end. Store the real index, because it appears in the page's URL.
   useEffect(() => {
     if (isBeyondLast) session.chooseSubstep(frame.number, steps.length - 1);
   }, [session, isBeyondLast, frame.number, steps.length]);
@@ -72,23 +76,23 @@ export function useTypedAt(node: NodeId, isDuringEvent: boolean): string | undef
   return line?.replace(/^etcdctl /, '');
 }
 
-/** The write that the step shown belongs to, and which of its stops that is. */
+/** The path of the write that the shown substep belongs to, and the substep's index in `path.stops`. */
 export interface WritePathPosition {
   readonly path: WritePath;
   readonly at: number;
 }
 
-/** Writes that are looked at: the newest ones. */
-const NEWEST = 4;
+/** The number of recent writes whose paths are searched for the shown substep. */
+const RECENT_WRITES = 4;
 
-/** Undefined: the step belongs to no write, or time flows. */
+/** Returns the shown substep's position on a write's path. Returns undefined if it is on none, or while the run is playing. */
 export function useWritePath({ frame, steps, at }: ShownSubstep): WritePathPosition | undefined {
   const session = useSession();
   const setup = useSetup();
   const head = useSessionState((state) => state.head);
   const isPlaying = useSessionState(isMoving);
   const isEmpty = steps.length === 0;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: more frames make a way longer.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: new frames can extend a path.
   const paths = useMemo(
     () => (isPlaying || isEmpty ? [] : recentWritePaths(session, setup, frame)),
     [session, setup, frame, head, isPlaying, isEmpty],
@@ -101,7 +105,7 @@ export function useWritePath({ frame, steps, at }: ShownSubstep): WritePathPosit
 }
 
 function recentWritePaths(session: Session, setup: ClusterSetup, frame: Frame): readonly WritePath[] {
-  const writes = frame.calls.filter(({ op }) => op.type !== 'get').slice(-NEWEST);
+  const writes = frame.calls.filter(({ op }) => op.type !== 'get').slice(-RECENT_WRITES);
   return writes.flatMap(({ call, askedIn }) => pathOfCall(session, setup, call, askedIn) ?? []);
 }
 
@@ -123,8 +127,11 @@ export function goToStop(session: Session, { frame, node, at }: WritePathStop): 
   session.seek(frame);
 }
 
-/** Plays on until the write gets further, and goes there. Where it does not, a notice says that nothing was committed. */
-async function runOn(session: Session, setup: ClusterSetup, { call, entry, follower, stops }: WritePath): Promise<void> {
+/**
+ * Runs until the call ends or, if it already has, until the follower applies the entry, and then goes to the path's next stop. If that
+ * does not happen, the session shows a notice that nothing was committed.
+ */
+async function runToNextStop(session: Session, setup: ClusterSetup, { call, entry, follower, stops }: WritePath): Promise<void> {
   const isPending = ({ calls }: Frame) => calls.some((each) => each.call === call && each.status === 'pending');
   const waits = isPending(session.frame(session.store.getState().cursor));
   const happens = (_previous: Frame, frame: Frame) => (waits ? !isPending(frame) : (frame.nodes[follower - 1]?.applied ?? entry) >= entry);
@@ -133,12 +140,15 @@ async function runOn(session: Session, setup: ClusterSetup, { call, entry, follo
   if (next !== undefined) goToStop(session, next);
 }
 
-/** Arrow keys and buttons: to the next substep, and from the last to the next event; or along the way of a write. */
+/**
+ * Returns the function with which the arrow keys and buttons move one substep, and registers it for the keys. It follows a write's path if
+ * that is switched on. Otherwise it goes through the event's substeps and on to the adjacent event.
+ */
 export function useWalk({ frame, steps, at }: ShownSubstep, position: WritePathPosition | undefined): (by: 1 | -1) => boolean {
   const session = useSession();
   const setup = useSetup();
   const isRunningAhead = useRef(false);
-  const along = (by: 1 | -1): boolean => {
+  const moveAlongPath = (by: 1 | -1): boolean => {
     if (position === undefined || !store.get(session).follows) return false;
     const { path, at } = position;
     const stop = path.stops[at + by];
@@ -146,7 +156,7 @@ export function useWalk({ frame, steps, at }: ShownSubstep, position: WritePathP
     else if (by < 0 || path.isComplete) return false;
     else {
       isRunningAhead.current = true;
-      void runOn(session, setup, path).finally(() => {
+      void runToNextStop(session, setup, path).finally(() => {
         isRunningAhead.current = false;
       });
     }
@@ -156,7 +166,7 @@ export function useWalk({ frame, steps, at }: ShownSubstep, position: WritePathP
     if (isRunningAhead.current) return true;
     session.freeze();
     const next = at + by;
-    if (along(by)) return true;
+    if (moveAlongPath(by)) return true;
     if (next >= 0 && next < steps.length) session.chooseSubstep(frame.number, next);
     else if (by > 0) {
       session.chooseSubstep(frame.number + 1, 0);
@@ -171,10 +181,13 @@ export function useWalk({ frame, steps, at }: ShownSubstep, position: WritePathP
   return walk;
 }
 
-/** Milliseconds that a substep is shown while time flows. */
-const PACE = { least: 120, most: 700 } as const;
+/** The shortest and the longest time for which a substep is shown during playback, in milliseconds. */
+const SUBSTEP_MILLIS = { least: 120, most: 700 } as const;
 
-/** While time flows the steps of an event share the time until the next one. True: there is too little, and its way is shown as a whole. */
+/**
+ * Advances through the event's substeps during playback. They share the real time that passed between the last two events. Returns true if
+ * that is too short to show them one by one.
+ */
 export function usePlay({ frame, steps, at }: ShownSubstep): boolean {
   const session = useSession();
   const playing = useSessionState(isMoving);
@@ -184,10 +197,10 @@ export function usePlay({ frame, steps, at }: ShownSubstep): boolean {
     last.current = { number: frame.number, time, gap: time - last.current.time };
   }
   const share = last.current.gap / Math.max(1, steps.length);
-  const isShort = playing && share < PACE.least;
+  const isShort = playing && share < SUBSTEP_MILLIS.least;
   useEffect(() => {
     if (!playing || isShort || at >= steps.length - 1) return;
-    const timer = setTimeout(() => session.chooseSubstep(frame.number, at + 1), Math.min(PACE.most, share));
+    const timer = setTimeout(() => session.chooseSubstep(frame.number, at + 1), Math.min(SUBSTEP_MILLIS.most, share));
     return () => clearTimeout(timer);
   }, [session, playing, isShort, at, steps.length, share, frame.number]);
   return isShort;

@@ -17,7 +17,7 @@ import styles from './substeps.module.css';
 
 interface SubstepsProps {
   readonly shown: ShownSubstep;
-  /** Of the write that the step belongs to. */
+  /** The substep's position on the path of a write, if it is on one. */
   readonly position: WritePathPosition | undefined;
   readonly walk: (by: 1 | -1) => boolean;
   /** A line above the count of substeps. */
@@ -45,7 +45,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, positi
       <NodeChooser node={node} />
       <div className={styles.count}>
         {heading}
-        <span>{isHere ? hasCount && count : words.elsewhere}</span> {!isHere && <ThereButton frame={frame} />}
+        <span>{isHere ? hasCount && count : words.elsewhere}</span> {!isHere && <GoToNodeButton frame={frame} />}
       </div>
       <div className={styles.walk} data-moves-run="">
         {position === undefined || stop === undefined ? (
@@ -76,8 +76,8 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, positi
   );
 }
 
-/** Into the node in which it happens. */
-function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
+/** A button that switches the view to the node in which the event happens. */
+function GoToNodeButton({ frame: { event } }: { readonly frame: Frame }) {
   const session = useSession();
   const { inside: words } = useWords(INSIDE_WORDS);
   if (event.type === 'origin' || event.node === 0) return null;
@@ -88,7 +88,7 @@ function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
   );
 }
 
-/** The thirteen steps of a write; those that have not happened yet cannot be gone to. */
+/** Shows a dot for each of the 13 steps of a write. The dots of steps that the path has not reached are disabled. */
 function WritePathDots({ path: { stops }, at }: { readonly path: WritePath; readonly at: number }) {
   const session = useSession();
   const { inside: words } = useWords(INSIDE_WORDS);
@@ -110,6 +110,7 @@ function WritePathDots({ path: { stops }, at }: { readonly path: WritePath; read
 interface DotsProps {
   readonly names: readonly string[];
   readonly at: number;
+  /** Returns false for a dot that is disabled. */
   readonly isThere?: (i: number) => boolean;
   readonly onGo: (i: number) => void;
 }
@@ -118,7 +119,7 @@ function Dots({ names, at, isThere, onGo }: DotsProps) {
   return (
     <ol className={styles.dots}>
       {names.map((name, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: steps have no name but their place.
+        // biome-ignore lint/suspicious/noArrayIndexKey: a step is identified only by its position.
         <li key={i}>
           <button
             type="button"

@@ -1,4 +1,4 @@
-/** The way of a substep through a node: where it begins, where it ends, and the line between. */
+/** Computes which parts of a node (its stations) a substep highlights, and the arrows between them. */
 import type { Message, NodeId } from '#raft';
 import { isExitOfRaftexample, isFirstStart, type Substep } from '../core/index.ts';
 import { bottomOf, type LogStation, middleOf, type Places, type Point, rightOf, type Station } from './places.ts';
@@ -6,11 +6,11 @@ import { bottomOf, type LogStation, middleOf, type Places, type Point, rightOf, 
 export interface StationArrow {
   /** An SVG path. */
   readonly path: string;
-  /** The other node at its end; 0: it stays inside, or goes to the client. */
+  /** The peer at the arrow's other end, or 0 if the arrow stays inside the node or leads to the client. */
   readonly peer: NodeId;
 }
 
-/** The parts of a node that a step is about, in its order: they are lit. */
+/** Returns the stations that a substep highlights, in the order in which it passes through them. */
 export function stationsOf({ kind, flights, facts }: Substep): readonly Station[] {
   if (facts.some(({ type }) => type === 'ConfApplied')) return ['loop', 'core'];
   if (kind === 'arrive' && isCall(flights)) return ['transport', 'api'];
@@ -70,8 +70,8 @@ export function stationsOf({ kind, flights, facts }: Substep): readonly Station[
 }
 
 /**
- * Returns the arrows of a substep, apart from the channels. `logEnd`: the right edge of the entries. `lineOf`: a message's connection.
- * `isServer`: the node is an etcd server, whose proposals do not pass the store.
+ * Returns the arrows of a substep, apart from the channels. `logEnd` is the right edge of the entries, and `lineOf` returns the line of a
+ * message's connection. `isServer` is true for an etcd server, whose proposals do not pass through the store.
  */
 export function arrowsOf(
   step: Substep,
@@ -124,12 +124,12 @@ export function arrowsOf(
   }
 }
 
-/** Between etcd servers, and not of Raft. */
+/** Returns true if the messages are gRPC calls between etcd servers, and not Raft messages. */
 export function isCall(flights: Substep['flights']): boolean {
   return flights[0]?.message.type === 'gRPC';
 }
 
-/** The arrows that are always drawn and are no channels. */
+/** Returns the arrows that are always drawn, apart from the channels. */
 export function fixedArrows({ stations }: Places): Readonly<Record<'fromClient' | 'toStore' | 'toTransport', readonly Point[]>> {
   const { api, store, loop, transport } = stations;
   const across = (from: number, to: number, y: number) => [from, to].map((x) => ({ x, y }));
@@ -140,7 +140,10 @@ export function fixedArrows({ stations }: Places): Readonly<Record<'fromClient' 
   };
 }
 
-/** From the node loop to the end of a log or, past a stacked core, to its beginning. */
+/**
+ * Returns the points of the arrow from the node loop to the end of a log's row. In the stacked layout, it passes the core and ends at the
+ * row's start.
+ */
 export function logArrowPoints({ stations, isStacked }: Places, row: LogStation, logEnd: number): readonly Point[] {
   const { loop } = stations;
   const { y } = middleOf(stations[row]);
@@ -158,9 +161,9 @@ export function logArrowPoints({ stations, isStacked }: Places, row: LogStation,
   return [{ x: exit, y: top }, ...detour, { x, y }, { x: logEnd + 2, y }];
 }
 
-const CORNER = 7;
+const CORNER_RADIUS = 7;
 
-/** A line with round corners through points that lie at right angles. */
+/** Returns an SVG path with rounded corners through points whose segments meet at right angles. */
 export function rounded(points: readonly Point[]): string {
   return points
     .map((point, i) => {
@@ -174,8 +177,9 @@ export function rounded(points: readonly Point[]): string {
     .join('');
 }
 
+/** Returns the point where a rounded corner at `from` meets the segment that leads to `to`. */
 function towards(from: Point, to: Point): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const part = length === 0 ? 0 : Math.min(CORNER, length / 2) / length;
+  const part = length === 0 ? 0 : Math.min(CORNER_RADIUS, length / 2) / length;
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }

@@ -1,4 +1,4 @@
-/** All that is drawn of the inside of one node at one substep. */
+/** Computes everything that the Inside view draws for one node at one substep. */
 import type { Entry, Index, Message, NodeId } from '#raft';
 import { entryAt, type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn } from '#sim';
 import type { PeerMessage, Substep } from '../core/index.ts';
@@ -7,19 +7,20 @@ import { entryIn, hasUnsavedSnapshot, internalsAfter, internalsOf, type NodeInte
 import { type Connection, connectionLine, type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
 import { type Tally, tallyOf } from './tally.ts';
 
+/** An entry in one of the three log rows: unstable, MemoryStorage or the disk. */
 export interface Cell {
   readonly row: LogStation;
   readonly index: Index;
   readonly entry: Entry;
   readonly x: number;
-  /** What it looks like, as in the logs of the page. */
+  /** True if the cell is in the disk's row and its entry is durable. */
   readonly onDisk: boolean;
   readonly committed: boolean;
-  /** This step has put it there. */
+  /** True if this substep has added the entry to the row, or has made it durable. */
   readonly fresh: boolean;
 }
 
-/** A message between this node and another, somewhere on the line. */
+/** A message that is drawn on the connection between this node and a peer. */
 export interface Travelling {
   readonly flight: Flight;
   readonly peer: NodeId;
@@ -34,7 +35,7 @@ export interface InsideScene {
   readonly internals: NodeInternals;
   /** This substep has changed the term, the vote or the commit index. */
   readonly isStateNew: boolean;
-  /** The logs that end before the first index in sight. */
+  /** The logs that end before the first visible index. */
   readonly outOfSight: readonly { readonly row: LogStation; readonly last: Index }[];
   readonly tally: Tally;
   /** The cut links from and to this node. */
@@ -42,21 +43,22 @@ export interface InsideScene {
   /** The streams from and to this node that do not exist, because their receiver cannot dial their sender. */
   readonly missingStreams: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly isUp: boolean;
+  /** The stations that the substep highlights. */
   readonly lit: readonly Station[];
   readonly arrows: readonly StationArrow[];
   readonly cells: readonly Cell[];
-  /** What only a snapshot has, from the left edge to here. */
+  /** The snapshot bar of each row, which reaches from the left edge to the x coordinate `to`. */
   readonly snapshots: readonly { readonly row: LogStation; readonly to: number; readonly index: Index; readonly onDisk: boolean }[];
-  /** Right end of all entries. */
+  /** The x coordinate of the right edge of the last entry. */
   readonly filledTo: number;
-  /** Indexes in sight, from the left. */
+  /** The visible log indexes, from left to right. */
   readonly indexes: readonly Index[];
-  /** Left edge of what a power failure would take. */
+  /** The x coordinate at which the entries begin that a power failure would lose. */
   readonly lostFrom: number;
-  /** Right ends of the bars of what is committed and applied. */
+  /** The x coordinates at which the bars for the commit index and the applied index end. */
   readonly ends: readonly [number, number];
   readonly peers: readonly { readonly node: NodeView; readonly at: Point }[];
-  /** How many have no place here. */
+  /** The number of peers that are not drawn for lack of space. */
   readonly more: number;
   readonly connections: readonly Connection[];
   readonly travelling: readonly Travelling[];
@@ -65,28 +67,29 @@ export interface InsideScene {
   readonly flipped: { readonly offset: number; readonly bit: number } | undefined;
 }
 
-/** Places for other nodes. */
-const PEERS = 6;
+/** The maximum number of peers that are drawn. */
+const MAX_PEERS = 6;
 
-interface Looked {
+interface SceneInput {
   readonly frame: Frame;
   readonly previous: Frame;
   readonly node: NodeId;
-  /** Of the event, if it is this node's. */
+  /** The event's substeps. The list is empty if the event happens in another node. */
   readonly steps: readonly Substep[];
-  /** Which of them is shown, from 0. */
+  /** The index of the shown substep. */
   readonly at: number;
+  /** The index of the last entry that had been passed to the storage before the first substep. */
   readonly written: Index;
   readonly replaced?: NodeTransition['replaced'];
   /** The latest snapshot that the node has taken, which may not be synced yet. */
   readonly snapshot?: Index;
-  /** Snapshots share the stream. */
+  /** True if snapshots use the stream, and have no pipeline connection of their own. */
   readonly oneConnection?: boolean;
   readonly size: { readonly width: number; readonly height: number };
 }
 
-export function insideScene(looked: Looked): InsideScene | undefined {
-  const { frame, previous, node, steps, at, written, replaced, size, snapshot = 0 } = looked;
+export function insideScene(input: SceneInput): InsideScene | undefined {
+  const { frame, previous, node, steps, at, written, replaced, size, snapshot = 0 } = input;
   const now = frame.nodes[node - 1];
   if (now === undefined) return undefined;
   const was = previous.nodes[node - 1] ?? now;
@@ -98,14 +101,14 @@ export function insideScene(looked: Looked): InsideScene | undefined {
   const places = placesIn(size, others.length, lastIndexOf(now.log));
   const peers = others.map((other, i) => ({ node: other, at: places.peers[i] ?? { x: 0, y: 0 } }));
   const { columns } = places;
-  // One more than there is, so that the next entry has a place to go to.
+  // Keep one column free for the next entry.
   const end = Math.max(lastIndexOf(was.log), lastIndexOf(now.log)) + 1;
   const first = Math.max(1, end - columns.count + 1);
   const xOf = (index: Index) => columns.x + (index - first) * columns.width;
   const peerAt = (id: NodeId) => peers.find((peer) => peer.node.id === id)?.at;
   const lineOf = (message: Message) => {
     const peer = peerAt(message.from === node ? message.to : message.from);
-    return peer && connectionLine(places, peer, connectionOf(message, looked));
+    return peer && connectionLine(places, peer, connectionOf(message, input));
   };
   const cells = cellsOf(transition, internals, before, first, xOf);
   // A disk fault does not start a node that is down.
@@ -133,8 +136,8 @@ export function insideScene(looked: Looked): InsideScene | undefined {
     ends: [within(xOf(internals.commit + 1)), within(xOf(internals.applied + 1))],
     peers,
     more: frame.nodes.length - 1 - peers.length,
-    connections: looked.oneConnection && missingStreams.length === 0 ? ['stream'] : ['stream', 'pipeline'],
-    travelling: travellingOf(looked, lineOf),
+    connections: input.oneConnection && missingStreams.length === 0 ? ['stream'] : ['stream', 'pipeline'],
+    travelling: travellingOf(input, lineOf),
     step,
     flipped: nodeIn(frame) === node ? frame.facts.find((fact) => fact.type === 'Damaged') : undefined,
   };
@@ -164,9 +167,10 @@ function cellsOf(
   first: Index,
   xOf: (index: Index) => number,
 ): readonly Cell[] {
+  // Until a received snapshot is saved, MemoryStorage and the disk still show the log that it replaces.
   const old = hasUnsavedSnapshot(internals) ? (transition.replaced?.node ?? transition.was) : undefined;
   const written = old ? internals.written : Math.min(internals.written, internals.last);
-  const row = (name: LogStation, from: Index, to: Index, had: Index): readonly Cell[] => {
+  const row = (name: LogStation, from: Index, to: Index, previousEnd: Index): readonly Cell[] => {
     const cells: Cell[] = [];
     const source = name === 'unstable' ? undefined : old;
     const { commit } = source ?? internals;
@@ -174,7 +178,7 @@ function cellsOf(
       const entry = source ? entryAt(source.log, index) : entryIn(transition, index);
       if (entry === undefined) continue;
       const onDisk = name === 'disk' && index <= internals.durable;
-      const fresh = index > had || (onDisk && index > before.durable);
+      const fresh = index > previousEnd || (onDisk && index > before.durable);
       cells.push({ row: name, index, entry, x: xOf(index), onDisk, committed: index <= commit, fresh });
     }
     return cells;
@@ -186,15 +190,18 @@ function cellsOf(
   ];
 }
 
-/** All others in their order; of many, those who matter most now. */
+/**
+ * Returns the peers to draw, ordered by ID. If there are too many, it prefers the sender of the event's message, then the leader, then
+ * candidates.
+ */
 function peersOf(frame: Frame, node: NodeId): readonly NodeView[] {
   const others = frame.nodes.filter(({ id }) => id !== node);
-  if (others.length <= PEERS) return others;
+  if (others.length <= MAX_PEERS) return others;
   const { event } = frame;
   const sender = event.type === 'deliver' ? event.flight.message.from : 0;
   const leader = leaderOf(frame)?.id;
   const weight = ({ id, state }: NodeView) => (id === sender ? 3 : id === leader ? 2 : state === 'StateCandidate' ? 1 : 0);
-  const chosen = others.toSorted((a, b) => weight(b) - weight(a) || a.id - b.id).slice(0, PEERS - 1);
+  const chosen = others.toSorted((a, b) => weight(b) - weight(a) || a.id - b.id).slice(0, MAX_PEERS - 1);
   return chosen.sort((a, b) => a.id - b.id);
 }
 
@@ -203,13 +210,13 @@ function missingStreamsOf(node: NodeView, peers: readonly NodeView[]): InsideSce
   return directions.filter(([from]) => from.server?.isUnreachable).map(([from, to]) => ({ from: from.id, to: to.id }));
 }
 
-function connectionOf({ type, isFromUnreachable }: PeerMessage, { oneConnection }: Looked): Connection {
+function connectionOf({ type, isFromUnreachable }: PeerMessage, { oneConnection }: SceneInput): Connection {
   return isFromUnreachable || (type === 'MsgSnap' && !oneConnection) ? 'pipeline' : 'stream';
 }
 
 /** Returns one message for each connection: the one that arrives, else a snapshot, else the newest that has left. */
-function travellingOf(looked: Looked, lineOf: (message: Message) => readonly [Point, Point] | undefined): readonly Travelling[] {
-  const { frame, node, steps, at } = looked;
+function travellingOf(input: SceneInput, lineOf: (message: Message) => readonly [Point, Point] | undefined): readonly Travelling[] {
+  const { frame, node, steps, at } = input;
   const unsent = new Set(steps.slice(at + 1).flatMap(({ flights }) => flights.map(({ id }) => id)));
   const receivers = new Set(steps.flatMap(({ kind, flights }) => (kind === 'send' ? flights.map(({ message }) => message.to) : [])));
   // An earlier heartbeat, or an earlier message to the same peer, would be mistaken for one that this Ready still holds back.
@@ -226,7 +233,7 @@ function travellingOf(looked: Looked, lineOf: (message: Message) => readonly [Po
     const line = from === node || to === node ? lineOf(flight.message) : undefined;
     if (line === undefined) continue;
     const peer = from === node ? to : from;
-    const connection = connectionOf(flight.message, looked);
+    const connection = connectionOf(flight.message, input);
     found.set(`${peer} ${connection}`, {
       flight,
       peer,

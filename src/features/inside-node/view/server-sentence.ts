@@ -1,4 +1,4 @@
-/** What a whole etcd server does above the core, in words. */
+/** Describes the substeps that an etcd server performs on top of its Raft core. */
 import type { Frame, NodeView } from '#sim';
 import { entryAt } from '#sim';
 import { entryText } from '#view/log';
@@ -7,12 +7,15 @@ import type { Substep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 import { isCall } from './arrows.ts';
 
-/** Characters of what was typed or printed that a sentence has room for. */
-const MOST = 60;
+/** The maximum number of characters of a command or its output that a sentence quotes. */
+const MAX_QUOTE_LENGTH = 60;
 
 const TERMINAL_STEPS: readonly Substep['kind'][] = ['ask', 'arrive', 'call', 'print'];
 
-/** Undefined: the step is of Raft, or of a client that uses a button. */
+/**
+ * Returns the sentences for substep `at`. Returns undefined if the general description applies, as for Raft's own substeps and for
+ * requests from the page's buttons.
+ */
 export function serverSentence(steps: readonly Substep[], at: number, frame: Frame, text: InsideText): readonly string[] | undefined {
   const node = frame.event.type === 'origin' ? undefined : frame.nodes[frame.event.node - 1];
   const step = steps[at];
@@ -36,7 +39,7 @@ export function serverSentence(steps: readonly Substep[], at: number, frame: Fra
     case 'watch':
       return etcd.watch(node.server?.revision ?? 0);
     case 'call':
-      // Which endpoint a client has chosen, and why.
+      // The last fact says which endpoint the client chose, and why.
       if (facts.length > 0) return factSentences(text, facts.slice(-1));
       return etcd.call(flights.map(({ message }) => message.to).filter((to, i, all) => all.indexOf(to) === i));
     case 'print': {
@@ -57,7 +60,9 @@ function proposed(steps: readonly Substep[], at: number, node: NodeView, text: I
   return next?.flights[0]?.message.type === 'MsgProp' ? etcd.forward : etcd.read;
 }
 
-/** Undefined: entries without a request, which are told as everywhere. */
+/**
+ * Describes the requests that the server applies. Returns undefined if the substep has its own facts, or if its entries hold no request.
+ */
 function applied({ from, to, facts }: Substep, node: NodeView, text: InsideText): readonly string[] | undefined {
   const names = facts.length > 0 ? '' : namesOf(node, from, to, text);
   return names === '' ? undefined : text.inside.etcd.apply(from, to, names, node.server?.revision ?? 0);
@@ -74,5 +79,5 @@ function namesOf({ log }: NodeView, from: number, to: number, text: InsideText):
 
 function clipped(text: string): string {
   const [line = ''] = text.split('\n');
-  return line.length > MOST || line !== text ? `${line.slice(0, MOST - 1)}…` : line;
+  return line.length > MAX_QUOTE_LENGTH || line !== text ? `${line.slice(0, MAX_QUOTE_LENGTH - 1)}…` : line;
 }

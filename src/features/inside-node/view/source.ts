@@ -4,7 +4,7 @@ import type { Station } from './places.ts';
 export const PROJECTS = ['raft', 'raftexample', 'etcd', 'flotilla'] as const;
 export type Project = (typeof PROJECTS)[number];
 
-/** In the order of the table. */
+/** The rows of the Source panel's table, in order. */
 export const SOURCE_ROWS = [
   'api',
   'store',
@@ -18,10 +18,10 @@ export const SOURCE_ROWS = [
 ] as const satisfies readonly (Station | 'reads')[];
 export type SourceRow = (typeof SOURCE_ROWS)[number];
 
-/** A part that the Raft library does for it. */
+/** Marks a part that a project takes from the Raft library. */
 export const LIBRARY = 'library';
 
-/** Empty: there is no such part. */
+/** The location of each part in each project. An empty string means that the project has no such part. */
 export const SOURCE: Readonly<Record<Project, Readonly<Record<SourceRow, string>>>> = {
   raft: {
     api: '',
