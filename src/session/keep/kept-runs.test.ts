@@ -160,3 +160,12 @@ test('a storage that has no room leaves the address as it was, and says so once'
   expect(session.store.getState().notice).toBeNull();
   expect(address.read()).toBe('#leader-crash?step=30');
 });
+
+test('the warning that a run is not kept leaves when the run is short enough again', async () => {
+  const { session } = await onLongRun(smallStorage(50_000));
+  session.seek(6);
+  expect(session.store.getState().notice?.code).toBe('run-not-kept');
+  await session.act({ type: 'crash', node: 2 });
+  await session.settled();
+  expect(session.store.getState().notice).toBeNull();
+});

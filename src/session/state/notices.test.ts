@@ -24,6 +24,19 @@ test('a command keeps the notice that the run is not kept', async () => {
   expect(session.store.getState()).toMatchObject({ acts: 1, notice: { code: 'run-not-kept' } });
 });
 
+test.each([
+  ['Play', (session) => session.play()],
+  ['Undo', (session) => session.undo()],
+  ['a search forward', (session) => session.runUntil({ name: 'event', happens: () => true })],
+  ['a search back', (session) => session.runBack({ name: 'event', happens: () => true })],
+])('%s keeps the notice that the run is not kept', async (_name, move) => {
+  const { session } = await openTestSession({ fragment: '#calm-election?step=80' });
+  await session.act(write('v'));
+  notify(session.store, 'run-not-kept', '');
+  await move(session);
+  expect(codeOf(session)).toBe('run-not-kept');
+});
+
 test('a notice about a step leaves with that step', async () => {
   const { session } = await openTestSession({ fragment: '#calm-election?step=80' });
   await session.fork();
