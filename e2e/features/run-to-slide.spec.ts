@@ -102,6 +102,20 @@ test('a broken part names its error, and blocks neither the student nor the lect
   await expect(button(page, /Broken/)).toBeVisible();
 });
 
+test('a broken part is presented as broken, without commands for the hidden run', async ({ page }) => {
+  await openLecture(page, [
+    { type: 'own', id: 'a', source: 'scenario: Unreadable\nsteps:\n  crush 1\n' },
+    { type: 'slide', title: 'Summary', text: 'The end of the lecture' },
+  ]);
+  await button(page, 'Present').click();
+  const next = page.getByRole('button', { name: /^Next scene/ });
+  await next.click();
+  await expect(page.getByRole('alert')).toContainText(/This lesson cannot be played\.\s*Line 3/);
+  await expect(button(page, 'Write a value')).toBeHidden();
+  await next.click();
+  await expect(page.getByText('The end of the lecture').first()).toBeVisible();
+});
+
 test('the handout links to the outcome that a slide of 1.10.0 shows after its first run has ended', async ({ page }) => {
   const stored = JSON.parse(readFileSync(new URL('../../scripts/released/golden/kept-slides-1.10.0.json', import.meta.url), 'utf8'));
   const { source } = JSON.parse(Object.values(stored['all-down'])[0]);

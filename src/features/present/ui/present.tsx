@@ -40,7 +40,7 @@ export function Present(): ReactNode {
 }
 
 function Presentation({ place }: { readonly place: DeckPlace | undefined }): ReactNode {
-  const { present } = useText();
+  const { present, course } = useText();
   const lesson = usePresentedLesson();
   const hasVotes = useMemo(() => lesson !== null && asksQuestions(lesson), [lesson]);
   const part = place?.deck.parts[place.position];
@@ -81,7 +81,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
       )}
       {failure !== undefined && (
         <div className={styles.whole} role="alert">
-          <TextSlide type="slide" title={part?.title ?? ''} text={failure} />
+          <TextSlide type="slide" title={part?.title ?? ''} text={`${course.broken}\n\n${failure}`} />
         </div>
       )}
       {lesson !== null && failure === undefined && <LessonSlide place={place} />}
@@ -93,7 +93,13 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
       <Laser />
       {(lesson !== null || !hasRun) && <SlideAnnouncer parent={root} slide={`${place?.position} ${lesson?.id} ${failure}`} />}
       <Footer />
-      <PresenterControls show={show} hasRun={hasRun} place={place} onSpeaker={speaker.open} blocked={speaker.blocked} />
+      <PresenterControls
+        show={show}
+        hasRun={hasRun && failure === undefined}
+        place={place}
+        onSpeaker={speaker.open}
+        blocked={speaker.blocked}
+      />
       {show.qr && ((hasVotes && !isFreePlay) || !hasRun ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
     </section>
