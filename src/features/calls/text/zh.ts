@@ -26,7 +26,9 @@ export const HISTORY_ZH: Words<typeof HISTORY_EN> = {
   },
   again: '重新检查',
   allPlaced: (placed, out) =>
-    `${placed} 次调用可排成一个能解释所有响应的顺序${out === 0 ? '' : `；另有 ${out} 次调用没有响应，可能未生效`}。`,
+    placed === 0
+      ? '没有确定已生效的调用，因此无需排序。'
+      : `${placed} 次调用可排成一个能解释所有响应的顺序${out === 0 ? '' : `；另有 ${out} 次调用没有响应，可能未生效`}。`,
   allKeysPlaced: (keys) => `${keys} 个键都存在能解释所有响应的顺序。`,
   tooMany: (budget) => `搜索需要超过 ${budget.toLocaleString('en')} 个配置，已达内存上限，无法判定。`,
   show: (step) => `显示第 ${step} 步`,

@@ -100,7 +100,7 @@ test('keys that are not linearizable come first, and calls without effect count 
   const lines = keyLines([other, ...STALE], (key) => verdicts.get(key) ?? expect.unreachable());
   expect(lines.map(({ key }) => key)).toEqual(['x', 'y']);
   expect(verdictText(EN, [other], verdicts.get('y') ?? expect.unreachable())).toBe(
-    '0 calls fit into an order that explains all responses.',
+    'No call is known to have taken effect, so there is nothing to put in order.',
   );
 });
 
