@@ -161,10 +161,24 @@ test('Split refuses a key outside its region, until the key is corrected', async
   await expect(refusal).toHaveText('“c” is outside region 2. Choose a key that sorts after “m”.');
   await expect(field).toHaveValue('c');
   expect(await cluster.hash()).toBe(hash);
+  await field.fill('S');
+  await field.press('Enter');
+  await expect(refusal).toContainText('Uppercase letters sort before all lowercase letters.');
   await field.fill('s');
   await expect(refusal).toBeHidden();
   await field.press('Enter');
   await expect(page).toHaveURL(/#v1\//);
+});
+
+test('a double click on Split gives one command', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.goto('./?tab=regions#two-regions?step=60&region=2');
+  await page.getByRole('button', { name: 'Split', exact: true }).dblclick();
+  await expect(page).toHaveURL(/#v1\//);
+  await cluster.button('Pause').click();
+  await cluster.settled();
+  const { acts } = (await decodeLink(new URL(page.url()).hash, presetScenario)).value.scenario;
+  expect(acts.filter(({ command }) => command.type === 'split')).toHaveLength(1);
 });
 
 test('on a screen without a run, ? opens Help, and the search opens a challenge', async ({ page }) => {
@@ -204,6 +218,7 @@ test('a new cluster with the paper’s algorithm has snapshots if it has an inte
 });
 
 test('long logs are drawn once for their export, and their PNG is refused before that', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letFall(page, 'steady.raft', 'scenario: Steady\ncluster:\n  voters: 3\nsteps:\n  when agreed: write-every 10ms\n  wait 8s\n');
@@ -227,6 +242,7 @@ test('long logs are drawn once for their export, and their PNG is refused before
   const downloading = page.waitForEvent('download');
   await cluster.button('Download SVG').click();
   expect(readFileSync(await (await downloading).path(), 'utf8')).toContain('>Logs, step');
+  await expect(dialog.getByText(/^Saved /)).toBeInViewport({ ratio: 1 });
   const [text, ...later] = await drawings.jsonValue();
   expect(later).toEqual([]);
   for (const sentence of [EN.exports.picture.drawing, EN.exports.picture.tooLarge]) expect(text).toContain(sentence);

@@ -28,6 +28,11 @@ export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = fals
   return (
     <>
       <PicturePreview place={place} busy={busy} make={make} />
+      {isTooLargeForPng && (
+        <Note role="status" className={styles.refusal}>
+          {picture.tooLarge}
+        </Note>
+      )}
       <div className={`${styles.row} ${styles.downloads}`}>
         <Button disabled={busy} onClick={() => onTake('svg', make, place)}>
           {words.svg}
@@ -36,7 +41,6 @@ export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = fals
           {words.png}
         </Button>
       </div>
-      {isTooLargeForPng && <Note role="status">{picture.tooLarge}</Note>}
     </>
   );
 }
