@@ -3,18 +3,19 @@ import { type Disk, type PortableFile, replaceFiles } from '#wal';
 import type { DamagePlace, MachineFact } from './protocol.ts';
 
 /** The position of a WAL record with its framing: an 8-byte length, the record, and padding to a multiple of 8 bytes. */
-interface Frame {
+interface RecordRange {
   readonly path: string;
   readonly offset: number;
   readonly bytes: number;
 }
 
 /** A range of bytes in a file. */
-type ByteRange = Frame;
+type ByteRange = RecordRange;
 
 const LENGTH_BYTES = 8;
 const SEGMENTS = 'wal';
 const SNAPSHOTS = 'snap';
+/** The folder with one empty file, whose name is the sequence number of the newest segment. */
 const NEWEST = 'newest';
 /** The number of records that begin every WAL segment: a CRC, the metadata, and the empty snapshot's marker or a hard state. */
 const HEAD_RECORDS = 3;
@@ -34,19 +35,20 @@ export function damage(disk: Disk, where: DamagePlace, bit: number): MachineFact
  * oldest segment's header stays. Snapshot files stay too, because recovery ignores those that the WAL does not mention.
  */
 export function restoreOld(disk: Disk, records: number): MachineFact {
-  const frames = framesOf(disk);
-  const kept = Math.max(Math.min(HEAD_RECORDS, frames.length), frames.length - records);
-  const last = frames[kept - 1];
+  const ranges = recordRanges(disk);
+  const kept = Math.max(Math.min(HEAD_RECORDS, ranges.length), ranges.length - records);
+  const last = ranges[kept - 1];
   if (last === undefined) return { type: 'OldDiskRestored', records: 0 };
   for (const path of segmentPaths(disk)) if (path > last.path) disk.remove(path);
   // Truncate the segment, and fill it with zeros to its preallocated size.
   const size = disk.read(last.path)?.size ?? 0;
   disk.truncate(last.path, last.offset + last.bytes);
   disk.truncate(last.path, size);
+  // Lower the note of the newest segment too, or recovery would report that a segment is missing.
   const sequence = last.path.slice(SEGMENTS.length + 1, SEGMENTS.length + 17);
   for (const name of disk.list(NEWEST)) disk.rename(`${NEWEST}/${name}`, `${NEWEST}/${sequence}`);
   disk.sync();
-  return { type: 'OldDiskRestored', records: frames.length - kept };
+  return { type: 'OldDiskRestored', records: ranges.length - kept };
 }
 
 /** Deletes all files. */
@@ -63,10 +65,10 @@ export function load(disk: Disk, files: readonly PortableFile[]): MachineFact {
 
 function rangeOf(disk: Disk, where: DamagePlace): ByteRange | undefined {
   if (where === 'snapshot') return newestSnapshot(disk);
-  const frames = framesOf(disk);
-  if (where === 'tail') return frames.at(-1);
-  if (where === 'header') return frames[0];
-  const middle = frames[frames.length >> 1];
+  const ranges = recordRanges(disk);
+  if (where === 'tail') return ranges.at(-1);
+  if (where === 'header') return ranges[0];
+  const middle = ranges[ranges.length >> 1];
   return where === 'length' && middle !== undefined ? { ...middle, bytes: LENGTH_BYTES } : middle;
 }
 
@@ -81,22 +83,22 @@ function segmentPaths(disk: Disk): readonly string[] {
 }
 
 /** Returns the WAL's records in order. Each segment is read up to its first empty or incomplete record. */
-function framesOf(disk: Disk): readonly Frame[] {
-  return segmentPaths(disk).flatMap((path) => framesIn(disk, path));
+function recordRanges(disk: Disk): readonly RecordRange[] {
+  return segmentPaths(disk).flatMap((path) => recordRangesIn(disk, path));
 }
 
-function framesIn(disk: Disk, path: string): readonly Frame[] {
+function recordRangesIn(disk: Disk, path: string): readonly RecordRange[] {
   const file = disk.read(path);
   if (file === undefined) return [];
   const { buffer } = file;
   const view = new DataView(buffer.buffer, buffer.byteOffset, buffer.length);
-  const frames: Frame[] = [];
+  const ranges: RecordRange[] = [];
   for (let offset = 0; offset + LENGTH_BYTES <= buffer.length; ) {
     const record = view.getUint32(offset, true);
     const bytes = LENGTH_BYTES + record + ((8 - (record % 8)) % 8);
     if (record === 0 || offset + bytes > file.size) break;
-    frames.push({ path, offset, bytes });
+    ranges.push({ path, offset, bytes });
     offset += bytes;
   }
-  return frames;
+  return ranges;
 }

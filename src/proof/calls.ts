@@ -1,5 +1,5 @@
 /**
- * Collects the history of client calls, frame by frame. A frame in which no call has changed takes O(1).
+ * Collects the history of client calls, frame by frame. A frame in which no call has changed costs only a look at its facts.
  *
  * A run knows what became of a call that got no reply. If a node has applied the call, it had taken effect by that frame, and otherwise no
  * client can have seen it. Without this knowledge, every such call would double the work of the linearizability checker.

@@ -27,7 +27,7 @@ export interface ChaosRun {
   readonly failure: Failure | undefined;
   /** True if the goal held at the end of the safety phase. */
   readonly reached: boolean;
-  /** It is undefined if the run had no liveness phase, for example because it failed earlier. */
+  /** The outcome of the liveness phase. It is undefined if the run had no such phase, for example because it failed earlier. */
   readonly liveness: Liveness['outcome'] | undefined;
   readonly probes: Counts;
   /** The run as a scenario, with all its commands. */
@@ -43,7 +43,10 @@ export interface ChaosOptions {
   /** The number of events in the safety phase. By default it is random, from 200 to 1,799. */
   readonly events?: number;
   readonly liveness?: boolean;
-  /** By default these are random. They have their own random stream, so turning them off does not shift the other streams. */
+  /**
+   * The further kinds of faults to enable, which are random by default. They have their own random stream, so turning them off does not
+   * shift the other streams.
+   */
   readonly extraFaults?: readonly ExtraFault[];
   /** Ends the run at the first frame for which it returns true, as a violation would. */
   readonly goal?: (frame: Frame) => boolean;

@@ -1,4 +1,7 @@
-/** Chooses the commands of a chaos run at random: client requests, the faults that the swarm allows, and recoveries. */
+/**
+ * Chooses the commands of a chaos run at random: client requests, the kinds of faults that were drawn for this run (its `Swarm`), and
+ * recoveries.
+ */
 
 import type { ConfChangeType, NodeId, Random } from '#raft';
 import type { Command, Frame } from '#sim';

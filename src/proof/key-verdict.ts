@@ -16,10 +16,13 @@ export type CallsVerdict =
   | { readonly verdict: 'linearizable'; readonly order: readonly number[] }
   /** `order` is the longest prefix of a linearization, and `blocked` is the first call that cannot be placed after it. */
   | { readonly verdict: 'illegal'; readonly order: readonly number[]; readonly blocked: number }
-  /** The search needs more than `budget` configurations, which is the limit that memory sets. */
+  /**
+   * The search needs more than `budget` configurations (sets of ordered calls, each with the key's value), which is the limit that memory
+   * sets.
+   */
   | { readonly verdict: 'unknown'; readonly budget: number };
 
-/** `records` are all the calls of one key, in the order in which they were made. */
+/** Returns the verdict for `records`, which are all the calls of one key, in the order in which they were made. */
 export function verdictOfKey(records: readonly CallRecord[], budget: number = BUDGET): CallsVerdict {
   const known = records.flatMap((record) => completedOperation(record) ?? []);
   const inLog = orderInLog(known);

@@ -24,7 +24,10 @@ export type Verdict =
   /** A key needs more configurations than the budget allows, and no key is known to be illegal. */
   | { readonly verdict: 'unknown'; readonly key: string };
 
-/** The number of configurations that the check of one key may visit. They take about 60 MB of memory. */
+/**
+ * The number of configurations that the check of one key may visit. A configuration is a set of ordered calls with the key's value. This
+ * many take about 60 MB of memory.
+ */
 export const BUDGET = 5_000_000;
 
 /** Checks every key of a history. The verdict identifies calls by their numbers in the run. */

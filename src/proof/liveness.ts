@@ -43,8 +43,8 @@ export function checkLiveness(run: DrivenRun, random: Random): Liveness {
     isDeadlocked(run.head, core) || isLedByRemovedNode(run) || isLedThroughFilter(run.head, core)
       ? { outcome: 'known-limit' }
       : { outcome: 'stuck', core, missing };
-  const patience = run.cluster.preVote ? LEADER_WITHIN : LEADER_WITHOUT_PRE_VOTE_WITHIN;
-  if (!within(patience, () => leaderOf(run.head) !== undefined)) return stuck('leader');
+  const leaderDeadline = run.cluster.preVote ? LEADER_WITHIN : LEADER_WITHOUT_PRE_VOTE_WITHIN;
+  if (!within(leaderDeadline, () => leaderOf(run.head) !== undefined)) return stuck('leader');
   const catchingUp = Math.ceil((backlogOf(run.head, core) * roundTrip(run)) / timeout);
   if (!within(COMMIT_WITHIN + catchingUp, writer(run))) return stuck('commit');
   if (!within(CONVERGENCE_WITHIN + catchingUp, () => hasConverged(run.head, core))) return stuck('convergence');
@@ -165,8 +165,8 @@ function heal(run: DrivenRun, core: readonly NodeId[]): void {
     run.act({ type: 'disk-capacity', node, bytes: LIMITS.diskBytes });
     run.act({ type: 'flush-latency', node, micros: Math.min(flushLatency, QUICK.flush) });
     run.act({ type: 'mute-feedback', node, on: false });
-    const wrong = nodeOf(run.head.nodes, node)?.faults.tickPerMille !== TICK_PER_MILLE.asSetUp;
-    if (wrong) run.act({ type: 'tick-period', node, perMille: TICK_PER_MILLE.asSetUp });
+    const hasWrongClock = nodeOf(run.head.nodes, node)?.faults.tickPerMille !== TICK_PER_MILLE.asSetUp;
+    if (hasWrongClock) run.act({ type: 'tick-period', node, perMille: TICK_PER_MILLE.asSetUp });
     const view = nodeOf(run.head.nodes, node);
     if (view?.paused === true) run.act({ type: 'resume', node });
     // An fsync in progress may be a very slow one. A crash that keeps all writes ends it.

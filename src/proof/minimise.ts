@@ -8,6 +8,7 @@ import type { Scenario } from '#scenario';
 import { type ClusterSetup, type Command, DEFAULT_SETUP, type Frame } from '#sim';
 import { DrivenRun, play, type TimedCommand } from './driven-run.ts';
 
+/** A run to try: a cluster, a seed, and commands with their times. */
 interface Attempt {
   readonly cluster: ClusterSetup;
   readonly seed: number;
@@ -71,24 +72,29 @@ export function* minimise(
   return run && { scenario: run.scenario('counterexample'), frame: run.head.number, tried };
 }
 
+/** Replays an attempt for at most `most` frames. Returns the run if it fails, and otherwise undefined. */
 function failing({ cluster, seed, timed }: Attempt, fails: Fails, most: number): DrivenRun | undefined {
   const run = new DrivenRun(cluster, seed);
   return play(run, timed, most, fails) ? run : undefined;
 }
 
+/** Returns a measure of an attempt that shrinks as commands, voters and changed options are removed. */
 function size({ cluster, timed }: Attempt): number {
-  return timed.length * 100 + cluster.voters + Object.keys(cluster).filter((name) => !isPlain(cluster, name as keyof ClusterSetup)).length;
+  return (
+    timed.length * 100 + cluster.voters + Object.keys(cluster).filter((name) => !isLeftAsItIs(cluster, name as keyof ClusterSetup)).length
+  );
 }
 
-function isPlain(cluster: ClusterSetup, name: keyof ClusterSetup): boolean {
+/** Returns true if an option is not reset: it already has its default, is a list, or is the number of voters. */
+function isLeftAsItIs(cluster: ClusterSetup, name: keyof ClusterSetup): boolean {
   return cluster[name] === DEFAULT_SETUP[name] || name === 'voters' || name === 'brokenRules' || Array.isArray(cluster[name]);
 }
 
-/** Yields the attempt once for each option that differs from its default, with that option reset. */
+/** Yields the attempt once for each option that can be reset to its default, with that option reset. */
 function* withDefaultOption(attempt: Attempt): Generator<Attempt> {
   const names = Object.keys(attempt.cluster) as (keyof ClusterSetup)[];
   for (const name of names) {
-    if (isPlain(attempt.cluster, name)) continue;
+    if (isLeftAsItIs(attempt.cluster, name)) continue;
     // Lease-based reads need CheckQuorum, so that option is not removed on its own.
     const cluster = { ...attempt.cluster, [name]: DEFAULT_SETUP[name] };
     if (cluster.leaseReads && !cluster.checkQuorum && attempt.cluster.checkQuorum) continue;
@@ -101,12 +107,12 @@ function* withoutLastNode(attempt: Attempt): Generator<Attempt> {
   const { voters, learners } = attempt.cluster;
   if (voters <= 1) return;
   const gone = voters + learners;
-  const kept = attempt.timed.filter(({ command }) => !names(command, gone));
+  const kept = attempt.timed.filter(({ command }) => !namesNode(command, gone));
   const cluster = learners > 0 ? { ...attempt.cluster, learners: learners - 1 } : { ...attempt.cluster, voters: voters - 1 };
   yield { ...attempt, cluster, timed: kept };
 }
 
-function names(command: Command, node: number): boolean {
+function namesNode(command: Command, node: number): boolean {
   const fields = [command, ...('changes' in command ? command.changes : [])] as readonly Record<string, unknown>[];
   if (command.type === 'partition' || command.type === 'topology') return false;
   return fields.some((field) => ['node', 'from', 'to', 'peer', 'nodeId'].some((name) => field[name] === node));

@@ -1,6 +1,7 @@
 /**
- * Two strategies that time their faults by the cluster's state. `MomentFaults` strikes right after an election, a vote, an append or a
- * commit. `DelayedReplies` keeps copies of messages, and delivers them much later, when the receiver may have another role or term.
+ * Two strategies that time their faults by the cluster's state. `MomentFaults` strikes right after an election, a vote, an append, a
+ * commit, a membership change or a new snapshot. `DelayedReplies` keeps copies of messages, and delivers them much later, when the receiver
+ * may have another role or term.
  */
 
 import type { Message, MessageType, NodeId, Random } from '#raft';
@@ -120,6 +121,7 @@ export class DelayedReplies {
     this.#kinds = [pick(random, DELAYED_TYPES.slice(0, 3)), pick(random, DELAYED_TYPES.slice(0, 3)), pick(random, DELAYED_TYPES)];
   }
 
+  /** Returns the commands that deliver a held copy, force an election or hold a new copy. In most frames it returns none. */
   next(frame: Frame): readonly (Command | Planned)[] {
     const { event, flights, nodes } = frame;
     if (event.type === 'command') return [];
@@ -136,8 +138,8 @@ export class DelayedReplies {
   }
 
   /**
-   * Isolates the leader and makes another node campaign, or heals the network if a link is already held. The links are held and not cut, so
-   * that the copies on them are not lost.
+   * Makes another node campaign, and first isolates the leader if there is one. If there is a leader and a link is already held, it heals
+   * the network instead. The links are held and not cut, so that the copies on them are not lost.
    */
   #depose(frame: Frame): readonly Command[] {
     const leader = leaderOf(frame);
@@ -161,6 +163,7 @@ function isWanted(node: NodeView | undefined, { type, term }: Message): boolean 
   return isReply !== (node.state === 'StateFollower') && term <= node.term;
 }
 
+/** Returns a planned command that holds the newest copy of a message, whose ID is known only after the `duplicate` command. */
 function keepCopyOf(original: MessageId): Planned {
   return ({ flights }) => {
     const copy = flights.findLast(({ copyOf }) => copyOf === original);

@@ -1,6 +1,7 @@
 /**
- * For each broken rule a run that goes wrong, found by search and kept: how it is known, every day, that what watches a run still sees what it is there
- * to see. A number stands for a run only as long as the generator draws the same; after a change to it: `npm run counterexample -- --pin`.
+ * For each broken rule, the seed of a random run that violates a property. Tests replay these runs to check that the monitors still detect
+ * each bug. A seed gives the same run only while the fault generator is unchanged, so find new seeds after changing it with `npm run
+ * counterexample -- --pin`.
  */
 import type { BreakId } from '#raft';
 import type { PropertyName } from '#sim';
@@ -12,7 +13,7 @@ export interface Pinned {
   readonly property: PropertyName;
 }
 
-/** Not there: see UNKILLED. */
+/** The run for each broken rule. `UNKILLED` lists the rules that no run can expose. */
 export const PINNED: { readonly [Id in BreakId]?: Pinned } = {
   M01: { seed: 146, strategy: 'moments', property: 'leader-completeness' },
   M02: { seed: 2, strategy: 'moments', property: 'write-ahead' },

@@ -18,11 +18,11 @@ export const PREDICATES = [
 export type PredicateName = (typeof PREDICATES)[number];
 
 /** A wait counts as stuck after this many of the shortest election timeouts. */
-const PATIENCE = 10;
+const STUCK_AFTER_TIMEOUTS = 10;
 
 /** Returns the goal with the given name. `timeout` is the shortest election timeout of the searched clusters, in virtual microseconds. */
 export function goalOf(name: PredicateName, timeout: VirtualTime): SearchGoal {
-  const patience = PATIENCE * timeout;
+  const stuckAfter = STUCK_AFTER_TIMEOUTS * timeout;
   switch (name) {
     case 'two-leaders':
       return { holds: ({ nodes }) => nodes.filter(leads).length > 1 };
@@ -31,14 +31,14 @@ export function goalOf(name: PredicateName, timeout: VirtualTime): SearchGoal {
     case 'stale-read':
       return { holds: (frame) => breaks(frame, ['fresh-reads']) };
     case 'no-leader':
-      return { holds: lasting(({ nodes }) => mostAreUp(nodes) && !nodes.some(leads), patience) };
+      return { holds: lasting(({ nodes }) => mostAreUp(nodes) && !nodes.some(leads), stuckAfter) };
     case 'nothing-commits':
-      return { holds: lasting(waitsForCommit, patience, ({ nodes }) => nodes.reduce((most, { commit }) => Math.max(most, commit), 0)) };
+      return { holds: lasting(waitsForCommit, stuckAfter, ({ nodes }) => nodes.reduce((most, { commit }) => Math.max(most, commit), 0)) };
     case 'stuck-joint':
       return {
         holds: lasting(
           ({ nodes }) => nodes.some(leadsJointly),
-          patience,
+          stuckAfter,
           ({ nodes }) => nodes.find(leadsJointly)?.term ?? 0,
         ),
       };

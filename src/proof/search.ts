@@ -1,7 +1,7 @@
 /**
- * The random search for a failing run. It tries chaos runs, called schedules, with successive seeds until one is a hit, and then minimizes
- * that run. The strategies take turns, because none is always the best: some bugs need a fault at the leader, and others need a few
- * well-placed delays.
+ * The random search for a failing run. It tries chaos runs, called schedules, with successive seeds until one is a hit, which means that it
+ * fails or reaches the goal. It then minimizes that run. The strategies take turns, because none is always the best: some bugs need a fault
+ * at the leader, and others need a few well-placed delays.
  *
  * The search is a generator that yields after every schedule, so that its caller can report progress or give up.
  */
@@ -50,7 +50,7 @@ export interface SearchHit extends SearchTotals {
   readonly seed: number;
   /** The run as it was found. */
   readonly scenario: Scenario;
-  /** It is undefined if minimization was turned off, or could not reproduce the failure. */
+  /** The minimized run. It is undefined if minimization was turned off, or could not reproduce the failure. */
   readonly minimised: Minimised | undefined;
 }
 

@@ -7,16 +7,16 @@ import type { Scenario } from '#scenario';
 import { type FrameNumber, LocalRun, type RunOptions } from '#sim';
 
 /** A running count. `frames` is ascending, and `totals[i]` is the count up to and including frame `frames[i]`. */
-interface Times {
+interface RunningCount {
   readonly frames: readonly FrameNumber[];
   readonly totals: readonly number[];
 }
 
 interface RuleTally {
-  readonly asked: Times;
-  readonly refused: Times;
+  readonly asked: RunningCount;
+  readonly refused: RunningCount;
   /** The calls in which the broken rule's result differed from that of the correct rule. */
-  readonly differed: Times;
+  readonly differed: RunningCount;
 }
 
 export type Tally = Readonly<Record<RuleName, RuleTally>>;
@@ -70,7 +70,7 @@ const REFUSES: { readonly [R in RuleName]?: (answer: ReturnType<AllRules[R]>, ..
 /** The rules that can prevent or limit something. */
 export const REFUSING: ReadonlySet<RuleName> = new Set(Object.keys(REFUSES) as RuleName[]);
 
-class Series implements Times {
+class Series implements RunningCount {
   readonly frames: FrameNumber[] = [];
   readonly totals: number[] = [];
 
@@ -151,14 +151,14 @@ function counting<R extends Rules>(rules: R, counts: Counts, frame: () => FrameN
 type AnyRule = (...asked: readonly unknown[]) => unknown;
 
 function countingRule(name: RuleName, rule: AnyRule, counts: Counts[RuleName], frame: () => FrameNumber): AnyRule {
-  const sound = ALL_RULES[name] as AnyRule;
+  const correctRule = ALL_RULES[name] as AnyRule;
   const refuses = REFUSES[name] as ((answer: unknown, ...asked: readonly unknown[]) => boolean) | undefined;
   return (...asked) => {
     const answer = rule(...asked);
     const now = frame();
     counts.asked.add(now);
     if (refuses?.(answer, ...asked) === true) counts.refused.add(now);
-    if (rule !== sound && !isSame(answer, sound(...asked))) counts.differed.add(now);
+    if (rule !== correctRule && !isSame(answer, correctRule(...asked))) counts.differed.add(now);
     return answer;
   };
 }

@@ -8,7 +8,7 @@ export const BYTES = { reference: 8, flight: 120, flightList: 800, link: 120, en
 export type RunLimit = 'limit-frames' | 'limit-kept' | 'limit-flights';
 
 export class Cost {
-  /** The number of times that a message in flight or a link was read or changed. */
+  /** The number of times that a message in flight or a link was read or changed. Tests use it to bound the work of a command. */
   touched = 0;
   /** The estimated bytes of all frames. An object that several frames share counts once. */
   kept = 0;
@@ -23,7 +23,7 @@ export class Cost {
   }
 }
 
-/** A caller has asked for more of a run that has ended at a limit. */
+/** The error that is thrown when a caller asks for more of a run that has ended at a limit. */
 export class RunLimitError extends RangeError {
   constructor(limit: RunLimit, lastFrame: number) {
     const limits: Record<RunLimit, string> = {

@@ -1,5 +1,6 @@
 /**
- * The cluster that the interaction transcripts drive: Raft cores with their storage and state machines, and one message queue.
+ * The cluster that the interaction transcripts, which are test scripts in etcd's format, drive: Raft cores with their storage and state
+ * machines, and one message queue.
  *
  * It matches etcd's test environment, including two quirks that a real node does not have: a received snapshot is not added to the node's
  * history, and a Ready with both a snapshot and entries is refused.
@@ -29,7 +30,7 @@ import type { TranscriptOutput } from './output.ts';
 export type NodeOptions = Partial<Omit<Config, 'id' | 'storage' | 'applied' | 'random' | 'report'>>;
 
 /** The defaults of etcd's test environment, in which MaxInflightMsgs is the largest int32. */
-const BASE = { electionTick: 3, heartbeatTick: 1, maxSizePerMsg: Number.MAX_SAFE_INTEGER, maxInflightMsgs: 2_147_483_647 };
+const DEFAULT_OPTIONS = { electionTick: 3, heartbeatTick: 1, maxSizePerMsg: Number.MAX_SAFE_INTEGER, maxInflightMsgs: 2_147_483_647 };
 
 interface TranscriptNode {
   readonly config: Config;
@@ -37,7 +38,7 @@ interface TranscriptNode {
   readonly storage: MemoryStorage;
   appendWork: Message[];
   applyWork: Message[];
-  /** A snapshot of the state machine after each applied entry, oldest first. */
+  /** The initial snapshot of the state machine, followed by one for each applied entry. */
   history: Snapshot[];
 }
 
@@ -79,7 +80,7 @@ export class TranscriptCluster {
     if (snapshot !== undefined) storage.applySnapshot(snapshot);
     const first = snapshot ?? emptySnapshot();
     const config: Config = {
-      ...BASE,
+      ...DEFAULT_OPTIONS,
       ...options,
       id: this.nodes.length + 1,
       storage: withHistory(storage, () => node.history),

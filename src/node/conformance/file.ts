@@ -1,10 +1,10 @@
 /**
- * The script format of the conformance transcripts (cockroachdb/datadriven): directives, their input, and what they must answer.
+ * The script format of the conformance transcripts (cockroachdb/datadriven): directives, their input, and their expected output.
  *
  *     command argument key=value list=(a,b)
  *     input lines
  *     ----
- *     expected output, up to a blank line; or between double rules if it contains one
+ *     expected output, up to a blank line; or between two pairs of `----` lines if it contains one
  */
 import { panic } from '#raft';
 

@@ -1,5 +1,5 @@
 /**
- * Fingerprints of states that do not depend on how the nodes are numbered.
+ * Computes fingerprints of states, so that two states count as equal if they differ only in how the nodes are numbered.
  *
  * Each part of a state has a 64-bit hash for every permutation of the node IDs, and the hashes of a whole state are the sums over its
  * parts. The smallest of those sums is the same for all states that differ only in the numbering of their nodes.

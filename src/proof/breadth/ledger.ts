@@ -1,7 +1,7 @@
 /**
  * A ledger is the part of a behaviour's history that the safety properties need: the leader and the votes of each term, and the log
- * prefixes that have been stored, committed and applied. A ledger is immutable. A node's claims either lead to the next ledger, or violate
- * a property. Equal ledgers are the same object.
+ * prefixes that have been stored, committed and applied. A ledger is immutable. A node's claims, such as that it leads a term, either lead
+ * to the next ledger, or violate a property. Equal ledgers are the same object.
  */
 import type { Index, NodeId, Term } from '#raft';
 import type { Claim } from './claims.ts';
@@ -23,7 +23,7 @@ interface LedgerLine {
 
 type Lines = ReadonlyMap<string, LedgerLine>;
 
-/** Only `Ledgers` creates a ledger. */
+/** An immutable set of recorded facts. Only `Ledgers` creates one. */
 export interface Ledger {
   readonly number: number;
   readonly lines: Lines;

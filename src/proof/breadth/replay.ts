@@ -1,6 +1,6 @@
 /**
- * Replays a behaviour that the search has found on separate nodes as a run of the whole cluster, with all monitors, and returns its
- * scenario.
+ * The breadth-first search runs each node on its own. This module replays its choices in a whole cluster, with all monitors, to confirm a
+ * violation and to get its scenario.
  */
 
 import type { Scenario } from '#scenario';

@@ -1,4 +1,4 @@
-/** Computes the successors of a state of the cluster, one choice at a time. */
+/** Computes the successors of a state of the cluster, one choice at a time. A choice is an arrival, a campaign, a request or a crash. */
 import type { NodeId, Term } from '#raft';
 import type { ClusterSetup } from '#sim';
 import type { Bounds, Breadth } from './breadth.ts';

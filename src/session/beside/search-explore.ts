@@ -10,7 +10,10 @@ export function breadthOf({ brokenRules, bounds, states }: ExploreJob): Breadth 
   return { voters: MEMBERS, brokenRules, bounds, states };
 }
 
-/** Runs the search to its end, where it reports `reached` or `unbroken`. `others` hold the shares from 1 on. */
+/**
+ * Runs the search to its end, where it reports `reached` or `unbroken`. `others` are the further workers that share the states with this
+ * one.
+ */
 export async function explore(
   job: ExploreJob,
   millis: () => number,

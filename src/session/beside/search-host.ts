@@ -25,8 +25,8 @@ const TIMEOUT = 30_000;
 const WORKERS = 8;
 
 /**
- * Starts a random search with one worker for each core, which ends by reporting `found`, `nothing` or `failed`. The hit is the same with
- * any number of workers. Returns a function that stops the search at once, after which nothing more is reported.
+ * Starts a random search with one worker for each core, which ends by reporting `found`, `nothing` or `failed`. The run that it finds is
+ * the same with any number of workers. Returns a function that stops the search at once, after which nothing more is reported.
  */
 export function startSearch(job: SearchJob, report: (report: SearchReport) => void, cores = coreCount()): () => void {
   const of = Math.min(cores, WORKERS);
@@ -129,7 +129,7 @@ export class RuleCounter {
   readonly #worker: WorkerHandle<ProofRequest, ProofReply>;
   #asked = 0;
 
-  /** `failed` is called if the worker fails, after which no request is answered. */
+  /** Starts the worker. `failed` is called if the worker fails, after which no request is answered. */
   constructor(counted: (report: CountReport) => void, failed: (detail: string) => void) {
     this.#worker = startWorker(
       (reply) => {

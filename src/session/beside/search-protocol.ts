@@ -1,4 +1,9 @@
-/** The messages between the page and the search worker, which are plain data. */
+/**
+ * The messages between the page and the search worker, which are plain data.
+ *
+ * The random search tries schedules, which are runs with random faults, until one is a hit: it fails, or reaches the goal. Further workers,
+ * called helpers, run some of the schedules. The breadth-first search divides its states into shares, one for each worker.
+ */
 import type {
   Bounds,
   BreadthFound,
@@ -20,8 +25,9 @@ export interface SearchJob {
   readonly goal: PredicateName | undefined;
   /** An unsigned 32-bit integer. The same job always finds the same run. */
   readonly seed: number;
-  /** The limit on the total number of events. Like `millis`, the limit in real milliseconds, it does not include minimizing a hit. */
+  /** The limit on the total number of events. Minimizing a hit does not count towards it. */
   readonly events: number;
+  /** The limit in real milliseconds, which does not apply to minimizing either. */
   readonly millis: number;
 }
 
@@ -67,6 +73,7 @@ export type ExploreReport =
   | { readonly type: 'unbroken'; readonly effort: ExploreEffort; readonly whole: boolean }
   | { readonly type: 'failed'; readonly detail: string };
 
+/** A request to count how often each Raft rule was consulted in a run, up to frame `head`. */
 export interface CountJob {
   readonly scenario: Scenario;
   readonly head: FrameNumber;

@@ -10,7 +10,7 @@ import { Counter, helpInSlices, searchInSlices } from './search-work.ts';
 const millis = (): number => performance.now();
 const reply = (message: ProofReply): void => postMessage(message);
 const counter = new Counter();
-/** The outcomes of the schedules that helpers have run for this worker's search. */
+/** The outcomes of the schedules (random runs) that other workers have run for this worker's search. */
 const known: SharedSchedules['known'] = new Map();
 
 /** The ID of the latest request for a count. Any earlier count is abandoned. */
@@ -36,7 +36,7 @@ function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
   }
   if (data.type === 'explore') {
     const { job, others } = data;
-    const report = (runSlice: ExploreReport) => reply({ type: 'explore', report: runSlice });
+    const report = (update: ExploreReport) => reply({ type: 'explore', report: update });
     explore(
       job,
       millis,

@@ -48,7 +48,10 @@ export function* searchInSlices(job: SearchJob, millis: () => number, helped?: S
   }
 }
 
-/** Runs a helper's schedules, and yields the outcomes of each slice. It ends at the first hit. */
+/**
+ * Runs a part of another worker's schedules (random runs), and yields the outcomes of each slice. It ends at the first run that fails or
+ * reaches the goal.
+ */
 export function* helpInSlices(job: SearchJob, index: number, of: number, millis: () => number): Generator<readonly NumberedOutcome[]> {
   let made: NumberedOutcome[] = [];
   let sliceEnd = millis() + SLICE;

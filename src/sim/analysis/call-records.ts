@@ -64,7 +64,10 @@ export class CallRecords {
   }
 }
 
-/** A write in a given log was requested before the run, and its client is gone. Later reads cannot be explained without it. */
+/**
+ * Returns the record of a write that the scenario has put into an initial log. It was requested before the run, and its client is gone, but
+ * later reads cannot be explained without it.
+ */
 function givenRecord(number: number, op: ClientCall['op'], { event }: Frame): CallRecord {
   const node = event.type === 'origin' ? 0 : event.node;
   const asked = { call: number, node, op, askedAt: 0, askedIn: 0, attempts: 1 };

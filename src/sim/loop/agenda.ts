@@ -1,6 +1,6 @@
 /**
- * Finds the next event in the queue. An item becomes an event, is dropped as stale, or passes because its node is down or paused. Peeking
- * ahead has no visible effect on the run.
+ * Finds the next event in the queue. An item becomes an event, is dropped as stale, or passes without an event: it is lost if its node is
+ * down, and waits if its node is paused. Peeking ahead has no visible effect on the run.
  */
 import type { Message } from '#raft';
 import type { MessageId, VirtualTime } from '../command.ts';

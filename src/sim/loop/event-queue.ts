@@ -5,18 +5,20 @@ import type { NodeId } from '#raft';
 import type { FrameNumber, MessageId, VirtualTime } from '../command.ts';
 
 /**
- * The order of items at the same instant: starts, timers, storage work, messages, transport feedback, call timeouts, and the steady
- * client's writes.
+ * The lanes, which order the items of the same instant: starts, timers, storage work, messages, transport feedback, call timeouts, and the
+ * writes of the client that writes at a steady rate.
  */
 export const LANE = { boot: 0, timer: 1, stored: 2, deliver: 3, feedback: 4, callTimeout: 5, write: 6 } as const;
 
+/** The work that a queued item stands for. */
 export type Due =
   /** `isRequested` marks a start that a command in the node's terminal asked for. */
   | { readonly type: 'boot'; readonly isRequested?: true }
-  /** `isChosen` marks a timer up to which a `timeout` command runs the node's stopped clock. */
+  /** `isChosen` marks a timer that the user has made fire with a `timeout` command. The node's stopped clock is set forward to it. */
   | { readonly type: 'timer'; readonly isChosen?: true }
   | { readonly type: 'stored'; readonly thread: StorageThread; readonly id: number; readonly incarnation: number }
   | { readonly type: 'deliver'; readonly message: MessageId }
+  /** The transport reports whether it has reached `peer`. `lost` is the frame that sent a message that was lost. */
   | { readonly type: 'feedback'; readonly peer: NodeId; readonly ok: boolean; readonly lost?: FrameNumber }
   | { readonly type: 'write' }
   | { readonly type: 'callTimeout'; readonly call: number };

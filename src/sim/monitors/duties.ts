@@ -29,7 +29,10 @@ export class Duties extends Monitor {
   private readonly checkQuorum: boolean;
   private readonly periods: (LeaderPeriod | undefined)[] = [];
 
-  /** A message just after one quorum check counts at the next, so a correct leader may hear nothing for almost two election timeouts. */
+  /**
+   * Allows two election timeouts of silence. A message just after one quorum check counts at the next, so a correct leader may hear nothing
+   * for almost that long.
+   */
   constructor(findings: Finding[], { electionTick, checkQuorum }: ClusterSetup) {
     super(findings);
     this.maxSilentTicks = 2 * electionTick;

@@ -1,7 +1,7 @@
 /**
  * The clients of regions with epochs. Each client caches the key ranges and epochs that it has seen. A replica that refuses a request tells
  * the client what it knows, and the client retries. A client consults the placement driver only for a key that its cache does not cover.
- * The simulated driver always has the newest description that any replica has.
+ * The simulated driver always has the newest key range and epoch that any replica knows.
  */
 import type { ClientOp, RegionInfo } from '#node';
 import type { NodeId } from '#raft';

@@ -133,7 +133,10 @@ export class GroupSimulation extends Simulation {
     return { time, node, input: undefined, event: event.type === 'retry' ? { ...event, call } : event };
   }
 
-  /** Returns the event in which the placement driver tells a replica that has long had no leader that it was removed. */
+  /**
+   * Returns the event in which the placement driver tells a replica that has long had no leader that it was removed. `life` is the replica
+   * ID.
+   */
   notifyRemoval(node: NodeId, life: number, time: VirtualTime): SimEvent {
     this.agenda.passUntil(time);
     const envelope = { epoch: undefined, from: 0, to: life, isFarewell: true } as const;

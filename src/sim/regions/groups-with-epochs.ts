@@ -1,5 +1,6 @@
 /**
- * Simulates regions as TiKV has them. Each description of a region has an epoch, and a client with a stale one is corrected and retries.
+ * Simulates regions with epochs, as in TiKV. A description (`RegionInfo`) is a region's key range, epoch and members, as one replica knows
+ * them. The epoch rises with every split and membership change, so a client with a stale description is corrected and retries.
  */
 import type { NodeOutput, RegionInfo, RegionMessage } from '#node';
 import type { NodeId } from '#raft';
@@ -27,7 +28,7 @@ export class GroupsWithEpochs extends ManyGroups {
   private activeRequest: ActiveRequest | undefined;
   /** The time of each region's last automatic split. */
   private readonly splitAt = new Map<number, VirtualTime>();
-  /** A cache of the regions that the placement driver knows, with the frame's `keys` from which it was computed. */
+  /** A cache of each region's newest description, with the routing table (the frame's `keys`) from which it was computed. */
   private described: { readonly keys: Frame['keys']; readonly infos: readonly RegionInfo[] } | undefined;
   /** True if a replica has started or changed its description since the last check that every key has a region. */
   private needsGapCheck = false;
@@ -60,9 +61,9 @@ export class GroupsWithEpochs extends ManyGroups {
   }
 
   protected override crossRegionHooks({ watched }: SimulationOptions): Pick<SharedResources, 'begins' | 'watch'> {
-    const borders = new KeyRangeMonitor();
+    const keyRanges = new KeyRangeMonitor();
     const watch: SharedResources['watch'] = (before, after) => {
-      const found = borders.check(before, after, after.member === before?.member ? NO_OTHER_REGIONS : this.infosOn(after.id));
+      const found = keyRanges.check(before, after, after.member === before?.member ? NO_OTHER_REGIONS : this.infosOn(after.id));
       const isUncovered = this.checkForGap(after);
       this.needsGapCheck ||= after.incarnation !== before?.incarnation || after.member?.info !== before.member?.info;
       return isUncovered ? [...found, { property: 'one-owner', nodes: [after.id], term: after.term, index: after.applied }] : found;
@@ -109,18 +110,21 @@ export class GroupsWithEpochs extends ManyGroups {
     return view !== undefined && isThere(view, group.setup) && (view.incarnation > 0 || group.region <= this.setup.regions.length);
   }
 
-  /** A node that has missed a split starts no replica by itself. The first message from the new region creates one. */
+  /**
+   * Returns false, because a node that has missed a split starts no replica by itself. A vote request or a heartbeat from the new region
+   * creates one.
+   */
   protected override needsReplica(): boolean {
     return false;
   }
 
-  /** The removal of a replica does not stop the shared disk, because the node's other replicas go on writing. */
+  /** Returns the node's disk. The removal of a replica does not stop it, because the node's other replicas go on writing. */
   protected override disk(node: NodeId): DiskClock {
     const disk = super.disk(node);
     return { flush: (now, length) => disk.flush(now, length), stop: (now) => this.isLeaving || disk.stop(now) };
   }
 
-  /** Also updates a region's entry in the routing table whenever one of its replicas has a newer description. */
+  /** Returns the routing table after any splits. It also updates a region's entry whenever one of its replicas has a newer description. */
   protected override trackSplits(before: readonly Keys[], node: NodeId, frame: Frame): readonly Keys[] {
     const { info } = nodeOf(frame.nodes, node)?.member ?? {};
     const own = before.find(({ region }) => region === info?.region)?.info;
@@ -177,7 +181,10 @@ export class GroupsWithEpochs extends ManyGroups {
     return undefined;
   }
 
-  /** Returns true if the node is running and has no replica of the region. Unless `leaderMissing` is set, such a node does not reply. */
+  /**
+   * Returns true if the node refuses requests for the region because it is running without a replica of it. Unless the option
+   * `leaderMissing` is set, such a node does not reply, and the result is false.
+   */
   private runsWithoutReplica(group: Group, node: NodeId): boolean {
     return (
       this.setup.leaderMissing > 0 && this.viewIn(group, node) !== undefined && !this.hasReplica(group, node) && this.isNodeRunning(node)
@@ -188,11 +195,11 @@ export class GroupsWithEpochs extends ManyGroups {
     return this.removalNoticeBefore(this.autoSplitBefore(this.retryBefore(super.plan())));
   }
 
-  /** This method and the next two each return their own event if it is due before `next`, and otherwise `next`. */
+  /** Returns the event that tells a replica of its removal if it is due before `next`, and otherwise `next`. */
   private removalNoticeBefore(next: Plan | undefined): Plan | undefined {
-    const lost = this.orphans.next(this.frame, next?.upcoming);
-    if (lost === undefined) return next;
-    const { region, node, life, time } = lost;
+    const orphan = this.orphans.next(this.frame, next?.upcoming);
+    if (orphan === undefined) return next;
+    const { region, node, life, time } = orphan;
     const group = this.groups[region - 1] as Group;
     return {
       upcoming: { region, type: 'timer', node, time },
@@ -200,6 +207,7 @@ export class GroupsWithEpochs extends ManyGroups {
     };
   }
 
+  /** Returns the split of a region that is too large if it is due before `next`, and otherwise `next`. */
   private autoSplitBefore(next: Plan | undefined): Plan | undefined {
     const large = this.tooLarge(next?.upcoming);
     if (large === undefined) return next;
@@ -213,6 +221,7 @@ export class GroupsWithEpochs extends ManyGroups {
     return { upcoming: { region: group.region, type: 'timer', node, time }, turns };
   }
 
+  /** Returns a client's retry if it is due before `next`, and otherwise `next`. */
   private retryBefore(next: Plan | undefined): Plan | undefined {
     const retry = this.clients.next(this.frame.time, next?.upcoming.time, (each) => this.addressOf(each).node !== undefined);
     if (retry === undefined) return next;
@@ -237,9 +246,9 @@ export class GroupsWithEpochs extends ManyGroups {
     const info = this.clients.regionOf(retry, this.placement);
     const { nodes = [] } = this.frame.regions?.[info.region - 1] ?? {};
     const group = this.groups[info.region - 1] as Group;
-    const answers = (id: NodeId) =>
+    const canReply = (id: NodeId) =>
       (nodes[id - 1]?.health === 'up' && nodes[id - 1]?.paused === false) || this.runsWithoutReplica(group, id);
-    return { info, node: nearest(info, retry.near, answers) };
+    return { info, node: nearest(info, retry.near, canReply) };
   }
 }
 
@@ -252,8 +261,8 @@ function nearest({ members }: RegionInfo, near: NodeId, fits: (id: NodeId) => bo
 }
 
 /**
- * Returns true if a message creates the replica that it is addressed to. Only a request for a vote or a leader's first heartbeat does, and
- * only if the node has no replica, or a tombstone with a lower ID.
+ * Returns true if a message creates the replica that it is addressed to. Only a request for a vote or a heartbeat with the commit index 0
+ * does, and only if the node has no replica, or a tombstone with a lower replica ID (`life`).
  */
 function createsReplica({ type, commit, envelope }: RegionMessage, { member }: NodeView): boolean {
   if (type !== 'MsgVote' && type !== 'MsgPreVote' && (type !== 'MsgHeartbeat' || commit > 0)) return false;

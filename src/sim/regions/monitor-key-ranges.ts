@@ -1,6 +1,8 @@
 /**
- * Checks the properties that involve key ranges: each key belongs to exactly one region, and a region's epoch orders its descriptions. An
- * event that changes neither a replica's description nor its keys takes O(1).
+ * Checks the properties that involve key ranges: each key belongs to exactly one region, and a region's epoch orders its descriptions. A
+ * description (`RegionInfo`) is a region's key range, epoch and members, as one replica knows them.
+ *
+ * An event that changes neither a replica's description nor its keys takes O(1).
  */
 import type { MemberView, RegionInfo } from '#node';
 import type { NodeId } from '#raft';
@@ -42,7 +44,7 @@ export class KeyRangeMonitor {
   }
 }
 
-/** Returns true if the same replica now has an older epoch than before. */
+/** Returns true if the same replica, identified by its ID `life`, now has an older epoch than before. */
 function hasRegressed(before: MemberView | undefined, after: MemberView | undefined): boolean {
   return before?.info !== undefined && after?.info !== undefined && before.life === after.life && isOlder(after.info, before.info);
 }

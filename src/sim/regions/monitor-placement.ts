@@ -1,6 +1,6 @@
 /**
- * Checks that the placement driver never gives a region two operators, exceeds its limits, or takes away a region's connected majority. The
- * check runs when a step reaches a leader, and shares no code with the driver.
+ * Checks that the placement driver never gives a region two operators, exceeds its limits, or takes away a region's connected majority. An
+ * operator is a change to one region, made in steps. The check runs when a step reaches a leader, and shares no code with the driver.
  */
 import type { NodeId } from '#raft';
 import type { Command } from '../command.ts';
@@ -17,11 +17,11 @@ export function placementFindings(
   leader: NodeView,
 ): readonly Finding[] {
   const now = Math.max(0, ...machines.map(({ heard }) => heard));
-  const isHeard = (node: NodeId) => machines.some((machine) => machine.node === node && now - machine.heard < disconnected);
+  const isConnected = (node: NodeId) => machines.some((machine) => machine.node === node && now - machine.heard < disconnected);
   const regions = new Set(operators.map(({ region }) => region));
   const exceedsLimit = operators.some(({ by }) => operators.filter((other) => other.by === by).length > most[by]);
   const after = command.type === 'conf-change' ? votersAfter(leader.conf.voters, command.changes) : leader.conf.voters;
-  const losesMajority = hasMajority(leader.conf.voters, isHeard) && !hasMajority(after, isHeard);
+  const losesMajority = hasMajority(leader.conf.voters, isConnected) && !hasMajority(after, isConnected);
   if (regions.size === operators.length && !exceedsLimit && !losesMajority) return [];
   return [{ property: 'careful-placement', nodes: [leader.id], term: leader.term, index: leader.applied }];
 }

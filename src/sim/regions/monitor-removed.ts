@@ -1,6 +1,7 @@
 /**
- * Checks, for one region, that a removed replica stays removed. No message brings it back, its ID is never used again, its messages are
- * ignored, and a later replica on its node accepts none of the messages that were addressed to it. An event takes at most O(replicas²).
+ * Checks, for one region, that a removed replica stays removed. No message brings it back, its ID (`life`) is never used again, its
+ * messages are ignored, and a later replica on its node accepts none of the messages that were addressed to it. An event takes at most
+ * O(replicas²).
  */
 import type { Epoch, NodeInput, NodeOutput, RegionInfo, RegionMessage } from '#node';
 import type { NodeId } from '#raft';
@@ -46,8 +47,8 @@ export class RemovalMonitor {
       const name = `${node} ${life}`;
       const since = Math.min(this.firstEpochs.get(name) ?? now.epoch.members, now.epoch.members);
       this.firstEpochs.set(name, since);
-      // A restart can go back to an older description, which proves nothing. An ID is reused only if it was seen up to the previous epoch,
-      // was missing in that epoch, and is back in a newer one.
+      // A restart can go back to an older list of members, which proves nothing. An ID is reused only if it was seen up to the previous
+      // epoch, was missing in that epoch, and is back in a newer one.
       if (before === undefined || since > before.epoch.members || before.epoch.members >= now.epoch.members) continue;
       if (!before.members.some(([other, replicaId]) => other === node && replicaId === life)) reused.push(node);
     }

@@ -1,6 +1,6 @@
 /**
  * Finds replicas that were removed while they were cut off, and that no former peer is left to tell. A replica that has had no leader for a
- * long time asks the placement driver, which has the newest description that any replica has. If the replica is still a member, the
+ * long time asks the placement driver, which has the newest list of members that any replica knows. If the replica is still a member, the
  * question changes nothing, so it is not simulated as an event.
  */
 import type { NodeId } from '#raft';
@@ -12,6 +12,7 @@ import type { Upcoming } from '../world-types.ts';
 interface LeaderlessReplica {
   readonly region: number;
   readonly node: NodeId;
+  /** The replica ID. */
   readonly life: number;
   /** The time since which the replica has had no leader. In the result of `next`, it is the time at which the replica asks. */
   readonly time: VirtualTime;

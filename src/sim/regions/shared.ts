@@ -58,14 +58,14 @@ export class SharedPipes implements Pipes {
 
   bundle({ from, to, reorder }: LinkView, { type, term }: Message, now: VirtualTime, { lost, due }: Fate): Bundle | undefined {
     if (this.apart) return undefined;
-    const way = pairKey(from, to);
+    const link = pairKey(from, to);
     const isHeartbeat = type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp';
     if (isHeartbeat && (this.way === 'collected' || this.way === 'shared'))
-      return this.collect(this.heartbeatPackets[type], way, now, { lost, due }, term);
-    const before = this.newest.get(way);
+      return this.collect(this.heartbeatPackets[type], link, now, { lost, due }, term);
+    const before = this.newest.get(link);
     if (before?.sentAt === now && this.way !== 'alone') return before;
     const bundle = { id: this.nextId(), lost, due: reorder || lost ? due : Math.max(due, before?.due ?? 0), sentAt: now };
-    this.newest.set(way, bundle);
+    this.newest.set(link, bundle);
     return bundle;
   }
 
@@ -73,14 +73,14 @@ export class SharedPipes implements Pipes {
    * Returns the link's next packet of collected heartbeats or replies. In the faulty way `shared`, all replies in it get the first one's
    * term.
    */
-  private collect(all: Map<number, Sent>, way: number, now: VirtualTime, { lost, due }: Fate, term: Term): Bundle {
-    const before = all.get(way);
+  private collect(all: Map<number, Sent>, link: number, now: VirtualTime, { lost, due }: Fate, term: Term): Bundle {
+    const before = all.get(link);
     if (before?.leaves !== undefined && before.leaves > now) return before;
     const leaves = now - (now % this.collectInterval) + this.collectInterval;
     const later = leaves - now;
     const bundle = { id: this.nextId(), lost, due: Math.max(due + later, before?.due ?? 0), leaves, sentAt: now };
     const packet = this.way === 'shared' && all === this.heartbeatPackets.MsgHeartbeatResp ? { ...bundle, term } : bundle;
-    all.set(way, packet);
+    all.set(link, packet);
     return packet;
   }
 

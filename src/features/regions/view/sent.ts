@@ -22,7 +22,10 @@ interface NodeTraffic extends Count {
   readonly onWay: readonly Bundle[];
 }
 
-/** Counts the traffic of all nodes, and returns how heartbeats travel in this frame. `asSetUp` is the way with which the run began. */
+/**
+ * Counts the traffic of all nodes, and returns how heartbeats are grouped into packets in this frame. `asSetUp` is the setting with which
+ * the run began.
+ */
 export function sentByAll({ sent, ways }: Traffic, frame: Frame, asSetUp: HeartbeatWay): Count & { readonly way: HeartbeatWay } {
   const last = lastAtMost(ways.length, (place) => ways[place]?.frame ?? 0, frame.number);
   return { ...count(inLastSecond(sent, frame)), way: ways[last]?.way ?? asSetUp };

@@ -11,7 +11,7 @@ interface TrafficEvent {
   readonly node: NodeId;
   /** The region's ID, or 0 for a liveness message, which belongs to no region. */
   readonly region: number;
-  /** The ID of the packet that carries a message, or 0 for a write. */
+  /** The ID of the packet that carries a message, or 0 for a write. Each liveness message gets a negative ID of its own. */
   readonly bundle: number;
 }
 
@@ -21,7 +21,7 @@ export interface Traffic {
   readonly last: Frame;
   readonly saved: readonly TrafficEvent[];
   readonly sent: readonly TrafficEvent[];
-  /** The commands that have changed how heartbeats travel. Before the first of them, the cluster's setup applies. */
+  /** The commands that have changed how heartbeats are grouped into packets. Before the first of them, the cluster's setup applies. */
   readonly ways: readonly { readonly frame: FrameNumber; readonly way: HeartbeatWay }[];
 }
 
@@ -34,10 +34,11 @@ export function extendTraffic(traffic: Traffic | undefined, frameAt: (number: Fr
   const sent = (known?.sent ?? []) as TrafficEvent[];
   const ways = (known?.ways ?? []) as Traffic['ways'][number][];
   for (let frame = (known?.last.number ?? 0) + 1; frame <= end.number; frame += 1) {
-    const { regions = [], time, event: first, support } = frameAt(frame);
-    if (first.type === 'command' && first.command.type === 'heartbeats') ways.push({ frame, way: first.command.way });
-    // A liveness round replaces `support`. Its messages belong to no region, and each is a packet of its own.
-    if (first.type === 'elsewhere' && support !== frameAt(frame - 1).support)
+    const { regions = [], time, event: runEvent, support } = frameAt(frame);
+    if (runEvent.type === 'command' && runEvent.command.type === 'heartbeats') ways.push({ frame, way: runEvent.command.way });
+    // In a liveness round, the nodes check on each other, which replaces the frame's `support`. These messages belong to no region, and
+    // each is a packet of its own.
+    if (runEvent.type === 'elsewhere' && support !== frameAt(frame - 1).support)
       for (const node of support?.sent ?? []) sent.push({ frame, time, node, region: 0, bundle: -1 - sent.length });
     for (const [at, { number, event, flights }] of regions.entries()) {
       if (number !== frame) continue;

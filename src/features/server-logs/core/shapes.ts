@@ -12,7 +12,7 @@ type Shapes = {
   readonly [T in Statement['type']]: Readonly<Record<Exclude<keyof Extract<Statement, { readonly type: T }>, 'type'>, FieldKind>>;
 };
 
-/** Add new types, fields and values at the end, because links identify them by their positions. */
+/** The fields of each type. Add new types, fields and values at the end, because links identify them by their positions. */
 export const SHAPES = {
   role: { role: ROLES, term: 'number' },
   'raft-start': { term: 'number', commit: 'number', last: 'entry', isRestored: 'flag' },

@@ -126,7 +126,7 @@ function breaksOf(axis: Axis): readonly number[] {
   return gaps.filter(({ pace, width }) => pace > 4 * usual && width > 2 * MIN_INTERVAL_WIDTH).map(({ middle }) => middle);
 }
 
-/** False if the lines show no role, leader, partition or alarm, so that the timeline would be empty. */
+/** Returns false if the lines show no role, leader, partition or alarm, so that the timeline would be empty. */
 export function hasTimeline({ members, leading, partitions, events }: Report): boolean {
   const hasRole = members.some(({ spans }) => spans.some(({ is }) => is !== 'unknown'));
   return hasRole || leading.some(({ isUnknown }) => !isUnknown) || partitions.length > 0 || events.some(({ type }) => type === 'alarm');

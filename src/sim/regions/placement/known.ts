@@ -1,4 +1,7 @@
-/** The placement driver's knowledge at one moment, and the queries that its schedulers share. */
+/**
+ * The placement driver's knowledge at one moment, and the queries that its schedulers share. PD is TiKV's placement driver, and an operator
+ * is a change that it makes to one region.
+ */
 import type { NodeId } from '#raft';
 import type { VirtualTime } from '../../command.ts';
 import type { Operator } from './operator.ts';

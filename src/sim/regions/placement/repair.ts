@@ -1,4 +1,7 @@
-/** Restores each region's set of replicas, like PD's replica checker, joint-state checker and learner checker. */
+/**
+ * Restores each region's set of replicas, like PD's replica checker, joint-state checker and learner checker. PD is TiKV's placement
+ * driver, and an operator is a change that it makes to one region.
+ */
 import type { NodeId } from '#raft';
 import {
   byAmount,
@@ -23,8 +26,8 @@ const NOTHING: SchedulerDecision = { refusal: { type: 'nothing' } };
  */
 export function repair(known: PlacementState): SchedulerDecision {
   const free = known.regions.filter(({ info }) => known.operators.every(({ region }) => region !== info.region));
-  const answers = free.map((region) => repairOf(known, region));
-  return answers.find((answer) => 'proposal' in answer) ?? answers.find((answer) => answer !== NOTHING) ?? NOTHING;
+  const decisions = free.map((region) => repairOf(known, region));
+  return decisions.find((decision) => 'proposal' in decision) ?? decisions.find((decision) => decision !== NOTHING) ?? NOTHING;
 }
 
 function repairOf(known: PlacementState, region: KnownRegion): SchedulerDecision {
@@ -40,18 +43,18 @@ function repairOf(known: PlacementState, region: KnownRegion): SchedulerDecision
   const [learner] = learners;
   if (learner !== undefined)
     return propose(isTarget(known, learner) ? { add: learner } : { remove: learner }, { type: 'left-over', node: learner });
-  const lost = silent ?? leaving;
-  if (lost !== undefined) {
+  const toReplace = silent ?? leaving;
+  if (toReplace !== undefined) {
     const reason: OperatorReason =
-      silent === undefined ? { type: 'leaving', node: lost } : { type: 'silent', node: lost, silent: silence(known, lost) };
-    if (voters.length > wanted) return propose({ remove: lost }, reason);
-    if (!mayMove(known, lost, false)) return { refusal: { type: 'per-node', node: lost, most: known.rules.perNode } };
+      silent === undefined ? { type: 'leaving', node: toReplace } : { type: 'silent', node: toReplace, silent: silence(known, toReplace) };
+    if (voters.length > wanted) return propose({ remove: toReplace }, reason);
+    if (!mayMove(known, toReplace, false)) return { refusal: { type: 'per-node', node: toReplace, most: known.rules.perNode } };
     const to = placeFor(
       known,
       region,
-      voters.filter((node) => node !== lost),
+      voters.filter((node) => node !== toReplace),
     );
-    return typeof to === 'number' ? propose({ add: to, remove: lost }, reason) : { refusal: to };
+    return typeof to === 'number' ? propose({ add: to, remove: toReplace }, reason) : { refusal: to };
   }
   if (voters.length < wanted) {
     const to = placeFor(known, region, voters);
@@ -61,8 +64,9 @@ function repairOf(known: PlacementState, region: KnownRegion): SchedulerDecision
     const [worst = 0] = byDistinctScore(known, voters);
     return propose({ remove: worst }, { type: 'too-many', members: voters.length, wanted });
   }
-  const quiet = voters.find((node) => silence(known, node) >= known.rules.disconnected);
-  if (quiet !== undefined) return { refusal: { type: 'not-yet', node: quiet, silent: silence(known, quiet), after: down } };
+  const disconnected = voters.find((node) => silence(known, node) >= known.rules.disconnected);
+  if (disconnected !== undefined)
+    return { refusal: { type: 'not-yet', node: disconnected, silent: silence(known, disconnected), after: down } };
   return betterPlace(known, region) ?? NOTHING;
 }
 
@@ -86,8 +90,8 @@ function betterPlace(known: PlacementState, region: KnownRegion): SchedulerDecis
 }
 
 /**
- * Chooses the node for a new replica: the emptiest of those that are in a different zone than the most `others`. If all of those have
- * reached their limit of added replicas, it refuses instead of taking a worse node.
+ * Chooses the node for a new replica: the emptiest of the nodes that spread the region best, given the voters `others`. If all of those
+ * have reached their limit of added replicas, it refuses instead of taking a worse node.
  */
 function placeFor(known: PlacementState, region: KnownRegion, others: readonly NodeId[]): NodeId | SchedulerRefusal {
   const all = known.machines.map(({ node }) => node).filter((node) => isTarget(known, node) && !isMember(region, node));

@@ -4,7 +4,10 @@
 import type { NodeId } from '#raft';
 import type { RegionReport } from './reports.ts';
 
-/** An operator's goal: a node that becomes a voter, a node that loses its replica, or a node that becomes the leader. Each is optional. */
+/**
+ * The goal of an operator, which is a change to one region: a node that becomes a voter, a node that loses its replica, or a node that
+ * becomes the leader. Each is optional.
+ */
 export interface OperatorGoal {
   readonly add?: NodeId;
   readonly remove?: NodeId;

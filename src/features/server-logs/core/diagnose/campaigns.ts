@@ -61,6 +61,7 @@ function refusalsOf(run: ObservedRun, member: Member): Refusals {
 
 interface FailedSeries {
   readonly member: Member;
+  /** The campaigns of the series, in time order. */
   readonly row: readonly Campaign[];
   readonly from: Micros;
   readonly to: Micros;

@@ -1,4 +1,4 @@
-/** Two clocks differ. This does not cause elections. */
+/** Diagnoses members whose clocks differ, from the times of their votes and from etcd's probes. Such a difference causes no elections. */
 
 import { largest } from '../lists.ts';
 import { type Written, written } from '../run.ts';

@@ -10,7 +10,7 @@ import type { AttributedStatement } from './raft-lines.ts';
 
 /** Marks a trace line. The fields may come in any order, but the long event is last, so the tag is near the start. */
 const TAG = '"tag":"trace"';
-const LATEST_TAG = 400;
+const TAG_SEARCH_LENGTH = 400;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -32,7 +32,7 @@ interface TracedState {
   readonly commit: number;
   /** Index of the last entry. */
   readonly last: number;
-  /** While the configuration is joint there are two lists of voters. */
+  /** The voters. While the configuration is joint, `outgoing` holds the old ones. */
   readonly voters: readonly MemberId[];
   readonly outgoing: readonly MemberId[];
 }
@@ -84,12 +84,12 @@ export class TracedNodes {
   event: TracedEvent | undefined;
 
   /**
-   * Returns the line's statements, or undefined if it is not a trace line. The event's node becomes the line's writer, because one file may
-   * hold all nodes.
+   * Returns the line's statements, such as that a node has become the leader, or undefined if it is not a trace line. The event's node
+   * becomes the line's writer, because one file may hold all nodes.
    */
   read(line: OpenLine): readonly AttributedStatement[] | undefined {
     this.event = undefined;
-    if (!line.text.startsWith('{') || !line.text.slice(0, LATEST_TAG).includes(TAG)) return undefined;
+    if (!line.text.startsWith('{') || !line.text.slice(0, TAG_SEARCH_LENGTH).includes(TAG)) return undefined;
     const { ts, event: written } = parsed(line.text);
     const event = fieldsOf(written);
     const by = idOf(event.nid);
@@ -198,7 +198,7 @@ function parsed(text: string): Fields {
 
 const idsOf = (value: unknown) => listOf(value).flatMap((id) => idOf(id) || []);
 
-/** Returns the voters after a configuration change. The trace omits the list if it is empty. */
+/** Returns the statement that lists the voters after a configuration change. The trace omits the list if it is empty. */
 function configured({ prop }: Fields): readonly Statement[] {
   const voters = idsOf(fieldsOf(fieldsOf(prop).cc).newconf);
   return voters.length === 0 ? [] : [{ type: 'voters', voters }];

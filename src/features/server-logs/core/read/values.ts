@@ -138,7 +138,7 @@ export const ALREADY_BOOTSTRAPPED = /has already been bootstrapped/;
 /** Matches the messages with which etcd stops when its data differs from its peers'. */
 export const INCONSISTENCY = /checkInitialHashKV failed|found data inconsistency with peers/;
 
-/** Match the errors with which etcd refuses to start, by their cause. The first match counts. */
+/** The patterns of the errors with which etcd refuses to start, by their cause. The first match counts. */
 export const START_FAILURES = {
   port: /bind: address already in use/,
   address: /bind: cannot assign requested address|expected IP in URL for binding/,
@@ -167,7 +167,7 @@ export function shortened(text: string): string {
   return text.length <= MAX_TEXT ? text : `${text.slice(0, MAX_TEXT / 2 - 2)} … ${text.slice(1 - MAX_TEXT / 2)}`;
 }
 
-/** Reads a level's name. Fatal levels are noted separately. */
+/** Reads the name of the level `warning` or `error`. Any other level gives undefined, even a fatal one. */
 export function levelOf(word: string | undefined): Level | undefined {
   if (word === undefined) return undefined;
   return /^warn(?:ing)?$/i.test(word) ? 'warning' : /^err(?:or)?$/i.test(word) ? 'error' : undefined;

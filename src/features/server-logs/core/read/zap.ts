@@ -1,4 +1,8 @@
-/** Reads the JSON lines of etcd's logger zap, `{"level":"info","ts":"…","msg":"…",…}`, even if their end is truncated. */
+/**
+ * Reads the JSON lines of etcd's logger zap, `{"level":"info","ts":"…","msg":"…",…}`, even if their end is truncated.
+ *
+ * The code compares character codes: 34 is a quotation mark, and 123 and 125 are the braces.
+ */
 
 import { endOfString, unescaped, wholeWords } from './json-text.ts';
 import type { OpenLine } from './open-line.ts';
@@ -12,7 +16,7 @@ export interface Fields {
   list(name: string): readonly string[];
 }
 
-/** Returns the message and notes the time and the level. Undefined unless the text has zap's own key order and spacing. */
+/** Returns the message and notes the time and the level. Returns undefined unless the text has zap's own key order and spacing. */
 export function zapMessage(line: OpenLine, text: string): string | undefined {
   const { stamp } = line;
   const time = text.indexOf('"', 10) + 2;

@@ -46,9 +46,9 @@ function processFaults({ run, numbers }: NodeMapping): readonly Fault[] {
     const lifetimes = (run.lifetimes[i] ?? []).filter(({ how }) => how !== 'refused');
     return lifetimes.flatMap(({ to, how }, index): readonly Fault[] => {
       if (to === undefined) return [];
-      const back = lifetimes[index + 1]?.from;
-      const at = how === 'stopped' ? Math.min(to + SHUTDOWN_TIME, back ?? to + SHUTDOWN_TIME) : to;
-      return period('crash', [member], at, back, (verb) => [`${verb} ${node}`]);
+      const restartedAt = lifetimes[index + 1]?.from;
+      const at = how === 'stopped' ? Math.min(to + SHUTDOWN_TIME, restartedAt ?? to + SHUTDOWN_TIME) : to;
+      return faultWithRepair('crash', [member], at, restartedAt, (verb) => [`${verb} ${node}`]);
     });
   });
 }
@@ -63,13 +63,14 @@ function transfers({ run, numbers }: NodeMapping): readonly Fault[] {
 }
 
 /**
- * Returns a partition for each leader that lost its quorum. Its side holds the members that neither elected nor followed the next leader.
+ * Returns a partition for each leader that lost its quorum and did not vote for its successor. Its side holds the members that neither
+ * elected nor followed the next leader.
  */
 function cutLeaders(mapping: NodeMapping): readonly Fault[] {
   const { run, numbers, timeout } = mapping;
-  return written(run, 'no-quorum').flatMap(({ member: old, fact }): readonly Fault[] => {
-    const next = run.elections.find(({ at, winner }) => winner !== old && at > fact.at - 2 * timeout);
-    if (old === undefined || next === undefined || !numbers.has(old) || next.votes.includes(old)) return [];
+  return written(run, 'no-quorum').flatMap(({ member: oldLeader, fact }): readonly Fault[] => {
+    const next = run.elections.find(({ at, winner }) => winner !== oldLeader && at > fact.at - 2 * timeout);
+    if (oldLeader === undefined || next === undefined || !numbers.has(oldLeader) || next.votes.includes(oldLeader)) return [];
     const others = [...numbers.keys()].filter((member) => next.votes.includes(member) || follows(run, member, next.winner, next.at));
     const side = [...numbers.keys()].filter((member) => !others.includes(member));
     // A partition is noticed after one or two election timeouts.
@@ -84,13 +85,14 @@ function follows(run: ObservedRun, member: Member, leader: Member, at: Micros): 
   );
 }
 
-/** Returns the faults that reproduce a finding. */
+/** Returns the faults that reproduce a finding, which is a diagnosis with its members and times. */
 function faultsBehind(mapping: NodeMapping, { code, from, onset = from, to, members, span, isHarmless }: Finding): readonly Fault[] {
   const { numbers, timeout } = mapping;
   if (isHarmless === true) return [];
   const [first, second] = members;
   const node = first && numbers.get(first);
   if (first === undefined || node === undefined) return [];
+  // A fault is noticed after one or two election timeouts.
   const begin = from - 1.5 * timeout;
   const others = [...numbers.keys()].filter((member) => member !== first);
   const end = to ?? from;
@@ -103,16 +105,16 @@ function faultsBehind(mapping: NodeMapping, { code, from, onset = from, to, memb
     case 'link-cut': {
       const other = second && numbers.get(second);
       if (second === undefined || other === undefined) return [];
-      return period('cut', members, begin, firstContact([first], [second], end), (verb) => [`${verb} ${node} <-> ${other}`]);
+      return faultWithRepair('cut', members, begin, firstContact([first], [second], end), (verb) => [`${verb} ${node} <-> ${other}`]);
     }
     case 'half-open-link':
-      return period('cut', members, from, to, (verb) => others.map((member) => `${verb} ${node} -> ${numbers.get(member)}`));
+      return faultWithRepair('cut', members, from, to, (verb) => others.map((member) => `${verb} ${node} -> ${numbers.get(member)}`));
     case 'leader-stalled':
-      return period('pause', [first], begin, Math.max(end, onset + (span ?? 0)), (verb) => [`${verb} ${node}`]);
+      return faultWithRepair('pause', [first], begin, Math.max(end, onset + (span ?? 0)), (verb) => [`${verb} ${node}`]);
     case 'disk-stalled': {
       const slow = [`flush-latency ${node} ${Math.round((span ?? SECOND) / MILLISECOND)}ms`, `put load = 1 at ${node}`];
       const fast = [`flush-latency ${node} 2ms`];
-      return period('slow-disk', [first], from - (span ?? SECOND), end, (type) => (type === 'slow-disk' ? slow : fast));
+      return faultWithRepair('slow-disk', [first], from - (span ?? SECOND), end, (type) => (type === 'slow-disk' ? slow : fast));
     }
     default:
       return [];
@@ -121,13 +123,13 @@ function faultsBehind(mapping: NodeMapping, { code, from, onset = from, to, memb
 
 function partition({ numbers }: NodeMapping, side: readonly Member[], from: Micros, to: Micros | undefined): readonly Fault[] {
   const nodes = side.map((member) => numbers.get(member)).join(' ');
-  return period('cut', side, from, to, (type) => [type === 'cut' ? `partition ${nodes} | rest` : 'heal-all']);
+  return faultWithRepair('cut', side, from, to, (type) => [type === 'cut' ? `partition ${nodes} | rest` : 'heal-all']);
 }
 
 const REPAIRS = { crash: 'restart', pause: 'resume', cut: 'heal', 'slow-disk': 'fast-disk' } as const;
 
 /** Returns a fault, and its repair if it has an end. */
-function period(
+function faultWithRepair(
   type: keyof typeof REPAIRS,
   members: readonly Member[],
   from: Micros,

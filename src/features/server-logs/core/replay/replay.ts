@@ -51,7 +51,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
     .filter(({ at }) => at > first.from)
     .slice(0, MOST_FAULTS);
   if (faults.length === 0) return undefined;
-  const moments = momentsOf(faults);
+  const timing = simulatedTimesOf(faults);
   const leaders = leadersIn(run, first, numbers);
   const options = [
     `voters: ${replayedMembers.length}`,
@@ -64,7 +64,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
     .slice(0, 50)} ${isoTime(faults[0]?.at ?? 0).slice(0, 10)}`;
   let best: { readonly replay: Replay; readonly same: number } | undefined;
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const made = readScenarioFile(fileOf(name, seed, options, faults, moments.times));
+    const made = readScenarioFile(fileOf(name, seed, options, faults, timing.times));
     if (!made.ok) return undefined;
     const { scenario, frames, beats, trouble } = runScenarioFile(made.file);
     if (trouble !== undefined) continue;
@@ -81,7 +81,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
       members: replayedMembers.map(({ label }) => label),
       leaders,
       simulated,
-      isShortened: moments.isShortened,
+      isShortened: timing.isShortened,
     };
     best = { replay, same };
     if (same === leaders.length && simulated.length === same) break;
@@ -90,7 +90,7 @@ export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay
 }
 
 /** Returns the simulated time of each fault. Long gaps between faults are shortened. */
-function momentsOf(faults: readonly Fault[]): { readonly times: readonly Micros[]; readonly isShortened: boolean } {
+function simulatedTimesOf(faults: readonly Fault[]): { readonly times: readonly Micros[]; readonly isShortened: boolean } {
   let isShortened = false;
   let time = BEFORE;
   const times = faults.map(({ at }, i) => {
