@@ -32,8 +32,8 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
 ]);
 
 export function groundsOf(frame: Frame, previous: Frame | undefined): readonly Ground[] {
-  const own = etcdOnlyGround(frame, previous);
-  if (own !== undefined) return [own];
+  const etcdGround = etcdOnlyGround(frame, previous);
+  if (etcdGround !== undefined) return [etcdGround];
   const rules = [...new Set(rulesOf(frame, previous))];
   const countsVotes = frame.facts.some(({ type }) => type === 'VotesCounted' || type === 'BecameLeader');
   if (rules.length > 0) return rules.slice(0, MAX_RULES).map((rule) => groundOfRule(rule, countsVotes));
@@ -58,7 +58,7 @@ const FIGURE_2_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
   ...(['previousMatches', 'replaceFrom', 'followerCommit', 'mayCommit'] as const),
 ]);
 
-/** Steps whose outcome is etcd's own decision, by the fact that reports it. The paper is not their source. */
+/** For each decision that is etcd's own, the type of the fact that reports it. The paper is not the source of these decisions. */
 const ETCD_ONLY: Partial<Record<Difference['type'], Fact['type']>> = {
   staleRequest: 'LowerTermIgnored',
   knownLeader: 'VoteRejected',

@@ -16,9 +16,9 @@ export function whyNotCommitted(asked: Asked, context: WhyNotContext): WhyNot {
   const title = words.question.committed({ index, term });
   const knowing = frame.nodes.filter((node) => node.commit >= index);
   const committed = commitAt({ frame: context.frameAt, setup: () => context.setup }, index, frame.number);
-  const own = nodeOf(frame.nodes, asked.node);
-  if (committed?.term === term && knowing.length > 0) return committedAlready(title, asked, knowing, own, context);
-  const leader = own?.health === 'up' && own.state === 'StateLeader' ? own : leaderOf(frame);
+  const askedNode = nodeOf(frame.nodes, asked.node);
+  if (committed?.term === term && knowing.length > 0) return committedAlready(title, asked, knowing, askedNode, context);
+  const leader = askedNode?.health === 'up' && askedNode.state === 'StateLeader' ? askedNode : leaderOf(frame);
   const nobody = check(false, 'no-leader', words.someoneLeads, words.noLeader);
   const checkGroups =
     leader === undefined
@@ -44,15 +44,15 @@ function committedAlready(
   title: string,
   { node }: Asked,
   knowing: readonly NodeView[],
-  own: NodeView | undefined,
+  askedNode: NodeView | undefined,
   { text }: WhyNotContext,
 ): WhyNot {
   const { committed } = text.why.not;
   const ids = knowing.map((each) => each.id);
-  if (own === undefined || ids.includes(node)) return { title, reason: 'already', answer: committed.already(ids), checkGroups: [] };
-  const learned = check(false, 'not-learned', committed.told(node), committed.toldUpTo(node, own.commit), { rule: 'followerCommit' });
+  if (askedNode === undefined || ids.includes(node)) return { title, reason: 'already', answer: committed.already(ids), checkGroups: [] };
+  const learned = check(false, 'not-learned', committed.told(node), committed.toldUpTo(node, askedNode.commit), { rule: 'followerCommit' });
   const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks: [learned] }];
-  return { title, reason: 'not-learned', answer: committed.notLearned(node, own.commit, ids), checkGroups };
+  return { title, reason: 'not-learned', answer: committed.notLearned(node, askedNode.commit, ids), checkGroups };
 }
 
 function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, text }: WhyNotContext): CheckGroup {
@@ -60,10 +60,10 @@ function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, tex
   const { id, log } = leader;
   const current = leaderOf(frame);
   const stale = current !== undefined && current.term > leader.term;
-  const own = termAt(leader, index, term);
+  const leadersTerm = termAt(leader, index, term);
   const halves = storedOn(leader, index);
-  const has = own === term;
-  const inLog = has ? words.committed.isInLog(id, { index, term }) : words.committed.notInLog(id, lastIdOf(log), own ?? 0);
+  const has = leadersTerm === term;
+  const inLog = has ? words.committed.isInLog(id, { index, term }) : words.committed.notInLog(id, lastIdOf(log), leadersTerm ?? 0);
   const checks = [
     check(true, 'no-leader', words.someoneLeads, words.leads(id, leader.term)),
     check(has, 'not-in-leaders-log', words.committed.inLog, inLog),
@@ -81,15 +81,16 @@ function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, tex
 /** Checks that the entry is of the leader's term, or precedes an entry of that term that a majority has stored (paper 5.4.2). */
 function termCheck(index: number, term: number, leader: NodeView, words: WhyNotContext['text']['why']['not']['committed']): Check {
   const last = lastIndexOf(leader.log);
-  let own = 0;
-  for (let at = index; at <= last && own === 0; at++) if (RULES.mayCommit(entryAt(leader.log, at)?.term ?? 0, leader.term)) own = at;
-  const covered = own > 0 && decides(storedOn(leader, own));
+  let firstOfLeadersTerm = 0;
+  for (let at = index; at <= last && firstOfLeadersTerm === 0; at++)
+    if (RULES.mayCommit(entryAt(leader.log, at)?.term ?? 0, leader.term)) firstOfLeadersTerm = at;
+  const covered = firstOfLeadersTerm > 0 && decides(storedOn(leader, firstOfLeadersTerm));
   const isOwn = RULES.mayCommit(term, leader.term);
   const detail = isOwn
     ? words.isOwnTerm(leader.term)
     : covered
-      ? words.coveredBy(own, leader.term)
-      : words.olderTerm(term, leader.term, own);
+      ? words.coveredBy(firstOfLeadersTerm, leader.term)
+      : words.olderTerm(term, leader.term, firstOfLeadersTerm);
   return check(isOwn || covered, 'older-term', words.ownTerm, detail, { rule: 'mayCommit' });
 }
 
@@ -129,8 +130,8 @@ function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, c
   const { id } = node;
   const up = upCheck(context, node, id);
   if (!up.holds) return up.detail;
-  const own = termAt(node, index, term);
-  if (own === term) {
+  const storedTerm = termAt(node, index, term);
+  if (storedTerm === term) {
     if (!isDurable(node, index) || id === leader.id) return committed.inMemory(id);
     const types = isPaper(context) ? (['MsgAppResp', 'MsgHeartbeatResp'] as const) : (['MsgAppResp'] as const);
     const answer = flightBetween(frame, id, leader.id, types, ({ message }) => !message.reject && message.index >= index);
@@ -143,6 +144,6 @@ function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, c
   });
   const link = linkCheck(context, leader.id, id, ['MsgApp', 'MsgSnap']);
   const how = coming !== undefined ? flightText(context, coming).detail : link.holds ? '' : link.detail;
-  const there = own === undefined ? committed.notThere(id, lastIdOf(node.log)) : committed.otherThere(id, own);
+  const there = storedTerm === undefined ? committed.notThere(id, lastIdOf(node.log)) : committed.otherThere(id, storedTerm);
   return `${there}${how === '' ? '' : ` ${how}`}`;
 }

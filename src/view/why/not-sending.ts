@@ -92,7 +92,10 @@ function leaderCheckGroup({ node, to }: Asked, leader: NodeView, peer: ProgressV
   return { title, checks };
 }
 
-/** Figure 2: a request carries entries if the leader's last index is at least the follower's nextIndex. */
+/**
+ * Checks that there are entries to send. In Figure 2, a request carries entries if the leader's last index is at least the follower's
+ * nextIndex.
+ */
 function nextIndexCheck({ log }: NodeView, { next, match }: ProgressView, { text }: WhyNotContext): Check {
   const { sending } = text.why.not;
   const last = lastIndexOf(log);

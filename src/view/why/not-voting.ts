@@ -117,17 +117,17 @@ function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: 
   const laterPre = verdict.voteType === 'MsgPreVote' && asked > term;
   const leader = verdict.type === 'VoteRejected' && verdict.reason === 'leader-known';
   // An ignored request leaves the voter in its old term, whose vote would not count in the request's newer term.
-  const own = verdict.type === 'VoteIgnored' && asked > term ? 0 : vote;
-  const free = RULES.mayVote(own, leader ? node : NONE, candidate, laterPre);
+  const effectiveVote = verdict.type === 'VoteIgnored' && asked > term ? 0 : vote;
+  const free = RULES.mayVote(effectiveVote, leader ? node : NONE, candidate, laterPre);
   const detail = laterPre
     ? words.preDetail
-    : own === candidate
+    : effectiveVote === candidate
       ? words.sameDetail(candidate)
       : free
         ? words.freeDetail(asked)
         : leader
           ? words.leaderDetail(term)
-          : words.takenDetail(term, own, node);
+          : words.takenDetail(term, effectiveVote, node);
   // Denying the vote because a leader is known is etcd's rule, so no section of the paper is cited for it.
   return leader ? check(free, 'leader-known', words.free, detail) : check(free, 'already-voted', words.free, detail, { rule: 'mayVote' });
 }

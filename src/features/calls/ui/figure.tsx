@@ -83,7 +83,8 @@ function Picture({ scene, view, pointed, onPoint, onFocus }: PictureProps) {
   const goTo = useGoTo();
   const { width } = scene.axis;
   const shown = scene.bars.filter(({ from, to }) => to >= view.from && from <= view.to);
-  const stop = shown.find(({ record }) => record.call.call === pointed) ?? shown.findLast(({ record }) => record.call.askedIn <= cursor);
+  // Only one bar is a tab stop: the one that is pointed at, or else the latest call that has been sent.
+  const tabStop = shown.find(({ record }) => record.call.call === pointed) ?? shown.findLast(({ record }) => record.call.askedIn <= cursor);
   const press = (event: KeyboardEvent<SVGSVGElement>) => {
     // Keys act on the focused call, which may differ from the call under the pointer.
     const focused = event.target instanceof SVGElement ? Number(event.target.dataset.call) : undefined;
@@ -113,7 +114,7 @@ function Picture({ scene, view, pointed, onPoint, onFocus }: PictureProps) {
           bar={bar}
           ahead={bar.record.call.askedIn > cursor}
           pointed={bar.record.call.call === pointed}
-          stop={bar === (stop ?? shown[0])}
+          stop={bar === (tabStop ?? shown[0])}
           onPoint={onPoint}
           onGo={goTo}
         />

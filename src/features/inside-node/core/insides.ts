@@ -1,6 +1,6 @@
 /**
- * Derives the substeps of a run's events from its frames, without changing the run. It keeps for each node the state that the next event's
- * substeps depend on.
+ * Derives the substeps of a run's events from its frames, without changing the run. A substep is one part of an event inside a node. It
+ * keeps for each node the state that the next event's substeps depend on.
  */
 
 import type { Index, NodeId } from '#raft';
@@ -11,7 +11,7 @@ import { type ReplacedLog, replacedAfter } from './replaced-log.ts';
 import type { Substep } from './step.ts';
 
 /** The state that is kept for a node after one of its events. */
-interface Remembered {
+interface RememberedState {
   readonly frame: FrameNumber;
   readonly memory: ReaderMemory;
   readonly replaced: ReplacedLog | undefined;
@@ -23,7 +23,7 @@ interface Remembered {
 export interface Insides {
   readonly setup: ClusterSetup;
   readonly last: Frame;
-  readonly machines: ReadonlyMap<NodeId, readonly Remembered[]>;
+  readonly machines: ReadonlyMap<NodeId, readonly RememberedState[]>;
 }
 
 /**
@@ -37,9 +37,9 @@ export function extendInsides(
 ): Insides {
   const end = frameAt(head);
   const same = known?.setup === setup ? stillTrue(known, frameAt, end) : undefined;
-  const from = same ?? { setup, last: frameAt(0), machines: new Map<NodeId, readonly Remembered[]>() };
+  const from = same ?? { setup, last: frameAt(0), machines: new Map<NodeId, readonly RememberedState[]>() };
   if (from.last === end) return from;
-  const machines = from.machines as Map<NodeId, Remembered[]>;
+  const machines = from.machines as Map<NodeId, RememberedState[]>;
   let { last } = from;
   for (let number = last.number + 1; number <= end.number; number++) {
     const frame = frameAt(number);
@@ -52,7 +52,7 @@ export function extendInsides(
   return { setup, last, machines };
 }
 
-function remember(setup: ClusterSetup, previous: Frame, frame: Frame, known: Remembered | undefined): Remembered {
+function remember(setup: ClusterSetup, previous: Frame, frame: Frame, known: RememberedState | undefined): RememberedState {
   const machine = machineOf(frame);
   const before = known?.memory ?? EMPTY_MEMORY;
   const { memory, steps } = readEvent(setup, previous, frame, machine, before);
@@ -63,7 +63,7 @@ function remember(setup: ClusterSetup, previous: Frame, frame: Frame, known: Rem
 
 const LOCAL_READ = (['ask', 'read'] as const).map((kind): Substep => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
 
-/** A GET of raftexample reads the store without the core. */
+/** Returns true for a GET of raftexample, etcd's example server, which reads the store without the core. */
 function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
   return (
     raftexample === true &&
@@ -94,6 +94,7 @@ export function writtenBy(insides: Insides, machine: NodeId, frame: FrameNumber)
   return memoryOf(insides, machine, frame).written;
 }
 
+/** Returns the old log that the node's storage still holds after `frame`, if the core has received a snapshot that is not saved yet. */
 export function replacedLog(insides: Insides, machine: NodeId, frame: FrameNumber): ReplacedLog | undefined {
   return rememberedAt(insides, machine, frame)?.replaced;
 }
@@ -107,7 +108,7 @@ function memoryOf(insides: Insides, machine: NodeId, frame: FrameNumber): Reader
   return rememberedAt(insides, machine, frame)?.memory ?? EMPTY_MEMORY;
 }
 
-function rememberedAt({ machines }: Insides, machine: NodeId, frame: FrameNumber): Remembered | undefined {
+function rememberedAt({ machines }: Insides, machine: NodeId, frame: FrameNumber): RememberedState | undefined {
   const list = machines.get(machine) ?? [];
   return list[lastAtMost(list.length, (place) => list[place]?.frame ?? 0, frame)];
 }

@@ -1,6 +1,7 @@
 /**
- * Splits one event of a node into substeps, from two frames and the node's remembered state. Facts and messages are each in order;
- * they are interleaved by following the fixed order of a round of the node loop (node/ready).
+ * Splits one event of a node into substeps, from two frames and the node's remembered state. A fact is a record of something that the node
+ * did, such as casting a vote. Facts and messages are each in order; they are interleaved by following the fixed order of a round of the
+ * node loop (node/ready).
  */
 import type { AnyFact } from '#node';
 import { brokenRules, type Index, type MessageType } from '#raft';

@@ -55,7 +55,9 @@ function releaseParked(reads: ReadTracking, isParked: boolean): ReadTracking {
   return isParked || reads.parked.length === 0 ? reads : { ...reads, asked: [...reads.asked, ...reads.parked], parked: [] };
 }
 
-/** Until a leader has committed an entry of its term, its commit index may be out of date, so it confirms no reads. */
+/**
+ * Returns true if the leader has committed an entry of its term. Until then its commit index may be out of date, so it confirms no reads.
+ */
 function hasCommittedInTerm({ log, commit, term }: NodeView): boolean {
   return (entryAt(log, commit)?.term ?? log.snapshot.term) === term;
 }

@@ -1,4 +1,10 @@
-/** The path of one write through the nodes, in 13 steps. */
+/**
+ * The path of one write through the nodes, in 13 steps. A substep is one part of an event inside a node, and one step can have several.
+ *
+ * The leader gets the request (1), proposes it (2), appends it (3), takes a Ready (4), and sends and saves the entry (5). A follower
+ * receives it (6), appends it (7), takes a Ready (8), and saves and acknowledges it (9). The leader receives the acknowledgement (10),
+ * commits (11), and sends the new commit index (12). Both apply the entry, and the client gets its answer (13).
+ */
 import type { Index, NodeId } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
 import { type Insides, machineOf, substepsIn } from './insides.ts';
@@ -20,7 +26,7 @@ export interface WritePath {
   /** The follower whose acknowledgement completed the majority, or 0 while the entry is uncommitted. */
   readonly follower: NodeId;
   readonly stops: readonly WritePathStop[];
-  /** The client has its answer, and the follower that made the majority has applied the entry. */
+  /** True once the client has its answer, and the follower that made the majority has applied the entry. */
   readonly isComplete: boolean;
 }
 
@@ -45,8 +51,9 @@ const AT_FOLLOWER: Partial<Record<SubstepKind, number>> = { arrive: 6, append: 7
 const COMMITTING: Partial<Record<SubstepKind, number>> = { arrive: 10, commit: 11, send: 12 };
 
 /**
- * Returns the path of the write `call`, requested in frame `askedIn`, as far as `insides` has read the run. Returns undefined if the node
- * appended no entry for the call, or if it committed the entry in a later event that no traced follower's message caused.
+ * Returns the path of the write `call`, requested in frame `askedIn`, as far as `insides` has derived the substeps of the run. Returns
+ * undefined if the node appended no entry for the call, or if it committed the entry in a later event that no traced follower's message
+ * caused.
  */
 export function writePathOf(
   insides: Insides,

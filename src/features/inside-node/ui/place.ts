@@ -36,7 +36,7 @@ export interface ShownSubstep extends EventInside {
   readonly isScene: boolean;
 }
 
-/** Steps that end an event without changing what a scene is about, unless the node counts its own vote in them. */
+/** Substeps that end an event without changing what a scene is about, unless the node counts its own vote in them. */
 const FOLLOW_UPS: readonly Substep['kind'][] = ['ready', 'advance', 'flush'];
 
 /** Returns the current event as `node` sees it, with the substep to show. Another node's event has no substeps. */
@@ -45,7 +45,7 @@ export function useShown(node: NodeId): ShownSubstep {
   const { frame, steps } = event;
   const place = useSessionState(({ substep }) => substep);
   const lessonSubstep = useLed();
-  // A scene's note describes the outcome of its event. Only an opening scene that can be walked through starts at the first step.
+  // A scene's note describes the outcome of its event. Only an opening scene that can be walked through starts at the first substep.
   const isWatched = useIsWatched();
   const scene = useScenes().scenes.findIndex((each) => each.frame === frame.number);
   const initial =

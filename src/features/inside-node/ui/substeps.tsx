@@ -19,6 +19,7 @@ interface SubstepsProps {
   readonly shown: ShownSubstep;
   /** The substep's position on the path of a write, if it is on one. */
   readonly position: WritePathPosition | undefined;
+  /** Moves one substep forwards or backwards. */
   readonly walk: (by: 1 | -1) => boolean;
   /** A line above the count of substeps. */
   readonly heading: ReactNode;
@@ -33,7 +34,7 @@ export function Substeps({ shown: { frame, steps, at, isScene, reading }, positi
   const node = useInside();
   const isHere = steps.length > 0;
   const playing = useSessionState(isMoving);
-  // For a crash or a disk fault, the step's own sentences are more exact.
+  // For a crash or a disk fault, the narration of the whole event is more exact than a substep's sentence.
   const isNarrated = isHere && !playing && steps[at]?.kind !== 'stop' && steps[at]?.kind !== 'disk';
   const sentence = isNarrated ? stepSentence(steps, at, frame, text, isAsync, reading?.trace) : undefined;
   useNarrateSubstep(sentence && { headline: words.atNode(node, sentence.what), reason: sentence.why, isScene });

@@ -70,8 +70,8 @@ export function stationsOf({ kind, flights, facts }: Substep): readonly Station[
 }
 
 /**
- * Returns the arrows of a substep, apart from the channels. `logEnd` is the right edge of the entries, and `lineOf` returns the line of a
- * message's connection. `isServer` is true for an etcd server, whose proposals do not pass through the store.
+ * Returns the arrows of a substep, apart from those that stand for Go channels. `logEnd` is the right edge of the entries, and `lineOf`
+ * returns the line of a message's connection. `isServer` is true for an etcd server, whose proposals do not pass through the store.
  */
 export function arrowsOf(
   step: Substep,
@@ -85,11 +85,11 @@ export function arrowsOf(
   const inside = (points: readonly Point[]): StationArrow => ({ path: rounded(points), peer: 0 });
   const toDisk = logArrowPoints(places, 'disk', logEnd);
   const arrives = step.kind === 'arrive';
-  const onWire = step.flights.flatMap(({ message }): readonly StationArrow[] => {
+  const messageArrows = step.flights.flatMap(({ message }): readonly StationArrow[] => {
     const line = lineOf(message);
     return line === undefined ? [] : [{ path: rounded(arrives ? line.toReversed() : line), peer: arrives ? message.from : message.to }];
   });
-  const wires = [...new Map(onWire.map((arrow) => [arrow.path, arrow])).values()];
+  const peerArrows = [...new Map(messageArrows.map((arrow) => [arrow.path, arrow])).values()];
   if (step.facts.some((fact) => isFirstStart(fact) || fact.type === 'ProposalsReleased')) return [];
   switch (step.kind) {
     case 'ask':
@@ -99,16 +99,16 @@ export function arrowsOf(
     case 'print':
       return [inside(fromClient.toReversed())];
     case 'call':
-      return wires;
+      return peerArrows;
     case 'propose':
       return isServer ? [] : [inside(toStore)];
     case 'arrive':
     case 'report':
-      return isCall(step.flights) ? wires : [...wires, inside(toTransport.toReversed())];
+      return isCall(step.flights) ? peerArrows : [...peerArrows, inside(toTransport.toReversed())];
     case 'append':
       return [inside([bottomOf(core), unstable.y].map((y) => ({ x: core.x + 40, y })))];
     case 'send':
-      return [inside(toTransport), ...wires];
+      return [inside(toTransport), ...peerArrows];
     case 'write':
       return [inside(logArrowPoints(places, 'memory', logEnd)), inside(toDisk)];
     case 'snapshot':
@@ -129,7 +129,7 @@ export function isCall(flights: Substep['flights']): boolean {
   return flights[0]?.message.type === 'gRPC';
 }
 
-/** Returns the arrows that are always drawn, apart from the channels. */
+/** Returns the arrows that are always drawn, apart from those that stand for Go channels. */
 export function fixedArrows({ stations }: Places): Readonly<Record<'fromClient' | 'toStore' | 'toTransport', readonly Point[]>> {
   const { api, store, loop, transport } = stations;
   const across = (from: number, to: number, y: number) => [from, to].map((x) => ({ x, y }));

@@ -33,7 +33,7 @@ export interface InsideScene {
   readonly synced: Pick<NodeView['durable'], 'term' | 'vote' | 'commit'>;
   readonly places: Places;
   readonly internals: NodeInternals;
-  /** This substep has changed the term, the vote or the commit index. */
+  /** True if this substep has changed the term, the vote or the commit index. */
   readonly isStateNew: boolean;
   /** The logs that end before the first visible index. */
   readonly outOfSight: readonly { readonly row: LogStation; readonly last: Index }[];
@@ -43,7 +43,7 @@ export interface InsideScene {
   /** The streams from and to this node that do not exist, because their receiver cannot dial their sender. */
   readonly missingStreams: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly isUp: boolean;
-  /** The stations that the substep highlights. */
+  /** The parts of the node that the substep highlights. */
   readonly lit: readonly Station[];
   readonly arrows: readonly StationArrow[];
   readonly cells: readonly Cell[];
