@@ -8,12 +8,19 @@ import { perfectResult, sheetOf } from './homework.testkit.ts';
 
 const digestOf = (value) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
 
+/** Returns a result in the form of that release. Version 3 only adds a digest of its run to each question. */
+function asReleased(result) {
+  if (result.version < 3) return result;
+  const questions = Object.entries(result.questions).map(([key, { run: _run, ...question }]) => [key, question]);
+  return { ...result, version: 2, questions: Object.fromEntries(questions) };
+}
+
 test('released assignments keep their questions and each student’s variants', async () => {
   const digests = {};
   for (const version of ['v1', 'v2', 'v3', 'v4', 'v5', 'v5-chapters']) {
     const [{ document }] = readDocuments(readFileSync(new URL(`golden/assignment-${version}.json`, import.meta.url), 'utf8'));
     const sheet = await sheetOf(document);
-    digests[version] = digestOf(['s1', '2002'].map((student) => perfectResult(sheet, student)));
+    digests[version] = digestOf(['s1', '2002'].map((student) => asReleased(perfectResult(sheet, student))));
   }
   expect(digests).toMatchInlineSnapshot(`
     {
