@@ -68,14 +68,14 @@ test('the newest four are kept', () => {
 });
 
 /** Takes so many characters, like a browser's storage. */
-function smallStorage(pool: number): RunStore {
+function smallStorage(capacity: number): RunStore {
   const values = new Map<string, string>();
   return {
     getItem: (key) => values.get(key) ?? null,
     removeItem: (key) => void values.delete(key),
     setItem: (key, value) => {
       const others = [...values].reduce((sum, [each, text]) => sum + (each === key ? 0 : each.length + text.length), 0);
-      if (others + key.length + value.length > pool) throw new DOMException('full', 'QuotaExceededError');
+      if (others + key.length + value.length > capacity) throw new DOMException('full', 'QuotaExceededError');
       values.set(key, value);
     },
   };

@@ -59,7 +59,7 @@ export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps):
         <div className={styles.foot} data-paper="no">
           {link}
           {story && (
-            <Button kind="strong" data-lastDescribedFrame-story="" onClick={tell}>
+            <Button kind="strong" data-tells-story="" onClick={tell}>
               {words.figure.tellStory}
             </Button>
           )}
