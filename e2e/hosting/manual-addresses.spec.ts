@@ -20,8 +20,6 @@ const PROMISES = {
   '#leader-crash?step=116': run('Leader crash', 116),
   '#raftexample-curl': run('raftexample and curl'),
   '#figure-7': run('Figure 7'),
-  '#torn-entry': run('Torn write'),
-  '#torn-record': run('Torn commit index'),
   '#figure-7?step=352&view=cluster': run('Figure 7', 352, 'cluster'),
   '?view=logs#figure-8': run('Figure 8', undefined, 'logs'),
   '?layout=lab&tab=leader#leader-crash?seed=7&step=120': (page: Page) =>
@@ -57,6 +55,8 @@ const PROMISES = {
 
 /** Addresses that the manuals of earlier releases printed. */
 const EARLIER_PROMISES = {
+  '#torn-entry': run('Torn write'),
+  '#torn-record': run('Torn commit index'),
   '?tab=own-raft': editor('Begin here'),
   '?tab=own-raft&exercise=two-votes': editor('This program has one bug'),
   '#lecture?unit=lecture-2': (page: Page) => page.getByRole('heading', { name: 'Raft 2: Safety and practice' }),
