@@ -99,7 +99,8 @@ test('links from the manual into the page open their run or screen without a not
   for (const link of sampleOf([...links], 6)) {
     await page.goto('about:blank');
     await page.goto(`./${link}`);
-    await new ClusterPage(page).settled();
+    // An experiment's page settles only after its thousands of runs.
+    await expect(page.locator('[data-settled="true"]'), link).toHaveCount(1, { timeout: 120_000 });
     await expect(page.locator('[data-code]:not([data-code="violation"])'), link).toHaveCount(0);
     await expect(page.getByText('Unknown link'), link).toHaveCount(0);
   }
