@@ -96,7 +96,7 @@ export const WORK_SAMPLES: readonly WorkSample[] = [
     stored: {
       'flotilla/homework/draft': ASSIGNMENT,
       [`flotilla/homework/set/${FINGERPRINT}`]: ASSIGNMENT,
-      [`flotilla/homework/grading/${FINGERPRINT}`]: `{"version":1,"received":[{"source":"a.json","ok":true,"document":${result('s2', 'Bo Chen', '2')}}],"choices":{}}`,
+      [`flotilla/homework/grading/${FINGERPRINT}`]: `{"version":2,"received":[{"source":"a.json","ok":true,"document":${result('s2', 'Bo Chen', '2')}}],"choices":{}}`,
     },
     own: [`#grade?homework=${pack(ASSIGNMENT)}`, 'Bo Chen'],
     change: ['"choices":{}', '"choices":{"dropped":["1.2"]}'],
