@@ -92,16 +92,16 @@ test('every address in the manual opens what the manual says', async ({ page, fi
   }
 });
 
-test('links from the manual into the page open their run or screen without a notice', async ({ page }) => {
+test('links from the manual into the page open their run or screen without a notice', async ({ page, firstVisit }) => {
   const sources = readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? readFileSync(`docs/${name}`, 'utf8') : []));
   const links = new Set(sources.flatMap((source) => source.match(/(?<=\]\(http:\/\/127\.0\.0\.1:8090\/)[^)]+/g) ?? []));
   expect(links.size).toBeGreaterThan(10);
   for (const link of sampleOf([...links], 6)) {
-    await page.goto('about:blank');
-    await page.goto(`./${link}`);
-    // An experiment's page settles only after its thousands of runs.
-    await expect(page.locator('[data-settled="true"]'), link).toHaveCount(1, { timeout: 120_000 });
-    await expect(page.locator('[data-code]:not([data-code="violation"])'), link).toHaveCount(0);
-    await expect(page.getByText('Unknown link'), link).toHaveCount(0);
+    await firstVisit(link, async () => {
+      await page.goto(`./${link}`);
+      await new ClusterPage(page).settled();
+      await expect(page.locator('[data-code]:not([data-code="violation"])'), link).toHaveCount(0);
+      await expect(page.getByText('Unknown link'), link).toHaveCount(0);
+    });
   }
 });
