@@ -148,7 +148,7 @@ async function loadStryker() {
 
 const { Stryker } = await loadStryker();
 
-/** What became of the mutants of one layer's files. */
+/** Tests the mutants of one layer's files, and returns their results. */
 async function mutantsOf(layer) {
   const own = places.filter((place) => place.startsWith(`${layer}/`));
   if (own.length === 0) return [];

@@ -1,4 +1,4 @@
-/** What happens inside a machine in one event, in substeps; and the way of a write through all of them. */
+/** Divides an event into the substeps inside its node, and follows a write through the substeps of all nodes. */
 
 export type { CoreInput, PeerMessage, Trace, TracedReady } from '#node';
 export { changesIn } from './changes.ts';

@@ -10,7 +10,7 @@ import { insideScene } from './scene.ts';
 /** Of clusters with many groups those in which regions begin, grow and move. */
 const OF_REGIONS = ['two-regions', 'region-split', 'region-first-vote', 'region-grows', 'region-moves'];
 
-/** What an event of the frame has that no substep tells. */
+/** Returns the facts and messages of the frame's event that no substep includes. */
 function leftOut(frame: Frame, steps: readonly Substep[]): readonly string[] {
   const told = new Set<unknown>(steps.flatMap(({ facts, flights }) => [...facts, ...flights]));
   const all = [...frame.facts, ...sentBy(frame).filter(({ copyOf }) => copyOf === 0)];

@@ -1,4 +1,4 @@
-/** What goes along the way of a substep, in a few letters. */
+/** The short label of the data that travels along a substep's arrow. */
 import type { Substep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 

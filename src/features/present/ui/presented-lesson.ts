@@ -110,7 +110,7 @@ export interface PresentedStop {
   readonly stop: number;
   /** The stage shows the stop's own step, which its text describes. */
   readonly isAtStop: boolean;
-  /** What the audience is asked, or has just been. */
+  /** The question that the audience is being asked, or has just been asked. */
   readonly question: Question | undefined;
   readonly isAsked: boolean;
   readonly answers: readonly AudienceAnswer[];
