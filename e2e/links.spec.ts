@@ -123,6 +123,30 @@ function longFile(): string {
   return `scenario: Long\nseed: 7\nsteps:\n  crash 1\n${requests.join('')}`;
 }
 
+test('the warning that a long run cannot be kept stays beside another notice, until it is dismissed', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=30');
+  await page.evaluate(() => {
+    let filler = 0;
+    for (let size = 2 ** 22; size >= 1_024; ) {
+      try {
+        sessionStorage.setItem(`filler-${filler++}`, 'x'.repeat(size));
+      } catch {
+        size /= 2;
+      }
+    }
+  });
+  await letFall(page, 'long.raft', longFile());
+  const warning = page.locator('[data-code="run-not-kept"]');
+  await expect(warning).toBeVisible();
+  await cluster.settled();
+  await page.keyboard.press('f');
+  await expect(page.locator('[data-code="nothing-to-fork"]')).toBeVisible();
+  await warning.getByRole('button').click();
+  await expect(warning).toBeHidden();
+  await expect(page.locator('[data-code="nothing-to-fork"]')).toBeVisible();
+});
+
 test('a run that is too long for a link is there after a reload, and when the back button comes back to it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=30');

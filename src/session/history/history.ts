@@ -5,7 +5,6 @@ import type { RunPosition } from '../playback/partner.ts';
 import type { Player } from '../playback/player.ts';
 import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun, OnCancel } from '../run/live-run.ts';
-import { endPassingNotice } from '../state/notices.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
 import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
 import {
@@ -274,7 +273,7 @@ export class History {
     const current = this.current();
     const bookmarks = runId === current.runId ? bookmarksAfterMove(current, step.target) : step.target.bookmarks;
     // A notice describes the revision that is being left.
-    endPassingNotice(this.#store);
+    update(this.#store, { notice: null });
     await this.#rebuild(scenario, head, onCancel, () => {
       this.#revisions = step.revisions;
       this.#restored = step.target;

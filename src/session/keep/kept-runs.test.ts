@@ -152,20 +152,33 @@ test('going back from one long run to another leaves both stored under their nam
 
 test('a storage that has no room leaves the address as it was, and says so once', async () => {
   const { session, address, hide } = await onLongRun(smallStorage(50_000));
-  expect(session.store.getState().notice).toEqual({ code: 'run-not-kept', detail: '' });
-  session.dismissNotice();
+  expect(session.store.getState().warnsNotKept).toBe(true);
+  session.store.setState({ warnsNotKept: false });
   await session.act({ type: 'heal-all' });
   await session.settled();
   hide();
-  expect(session.store.getState().notice).toBeNull();
+  expect(session.store.getState().warnsNotKept).toBe(false);
   expect(address.read()).toBe('#leader-crash?step=30');
+});
+
+test.each([
+  ['a command', (session) => session.act({ type: 'heal-all' })],
+  ['Play', (session) => session.play()],
+  ['Undo of a later command', (session) => session.act({ type: 'heal-all' }).then(() => session.undo())],
+  ['a search forward', (session) => session.runUntil({ name: 'event', happens: () => true })],
+  ['another notice', (session) => session.runBack({ name: 'event', happens: () => false })],
+])('the warning that a run is not kept outlasts %s', async (_name, move) => {
+  const { session } = await onLongRun(smallStorage(50_000));
+  await move(session);
+  await session.settled();
+  expect(session.store.getState().warnsNotKept).toBe(true);
 });
 
 test('the warning that a run is not kept leaves when the run is short enough again', async () => {
   const { session } = await onLongRun(smallStorage(50_000));
   session.seek(6);
-  expect(session.store.getState().notice?.code).toBe('run-not-kept');
+  expect(session.store.getState().warnsNotKept).toBe(true);
   await session.act({ type: 'crash', node: 2 });
   await session.settled();
-  expect(session.store.getState().notice).toBeNull();
+  expect(session.store.getState().warnsNotKept).toBe(false);
 });

@@ -1,7 +1,7 @@
 /** Takes a notice away when its cause has gone. Play, Undo and the opening of a run take notices away themselves. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Frame, FrameNumber } from '#sim';
-import { notify, type SessionState, update } from './store.ts';
+import { type SessionState, update } from './store.ts';
 
 type FrameAt = (number: FrameNumber) => Frame;
 /** Returns true if the change from `before` to `now` has removed a notice's cause. */
@@ -41,15 +41,4 @@ export function endOutdatedNotices(store: StoreApi<SessionState>, frameAt: Frame
     if (notice === null || notice !== before.notice) return;
     if (ENDINGS.get(notice.code)?.(now, before, frameAt)) update(store, { notice: null });
   });
-}
-
-/** Call it before the run moves on. `run-not-kept` stays, because it is the only warning that a reload would lose work. */
-export function endPassingNotice(store: StoreApi<SessionState>): void {
-  if (store.getState().notice?.code !== 'run-not-kept') update(store, { notice: null });
-}
-
-/** Warns when the run can no longer be kept, and takes the warning back when it is kept again. */
-export function reportKeeping(store: StoreApi<SessionState>, isKept: boolean): void {
-  if (!isKept) notify(store, 'run-not-kept', '');
-  else if (store.getState().notice?.code === 'run-not-kept') update(store, { notice: null });
 }

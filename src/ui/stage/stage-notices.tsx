@@ -5,7 +5,7 @@ import { isClusterView, isViewAvailable, VIEW_NAMES } from '#scenario';
 import { NoticeBar, NoticeRow } from '../controls/notices/notice-bar.tsx';
 import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
 import { ParameterNotice } from '../controls/notices/parameter-notice.tsx';
-import { StorageNotice } from '../controls/notices/storage-notice.tsx';
+import { RunNotKeptNotice, StorageNotice } from '../controls/notices/storage-notice.tsx';
 import { useView } from '../current-view.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import { useChallengeRule, useHidesLogs } from '../state/stage-scene.ts';
@@ -18,6 +18,7 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
   return (
     <>
       <NoticeBar isInChallenge={isInChallenge} />
+      <RunNotKeptNotice />
       <RejectedView />
       {!isPresented && <ParameterNotice />}
       {!isPresented && <StorageNotice isBesideRun />}

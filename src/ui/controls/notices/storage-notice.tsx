@@ -1,10 +1,10 @@
-/** Says that settings and work will not be kept. Unlike the session's notices, which playing clears, it stays until it is dismissed. */
+/** Warnings that settings or work will not be kept. Playing clears the session's notices, but not these. */
 
 import { type ReactNode, useState } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { isWritable } from '#page/storage.ts';
 import { noticeText } from '#view/text';
-import { useSessionState, useText } from '../../session-context.tsx';
+import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { NoticeRow } from './notice-bar.tsx';
 
 /** Returns the code of the notice, or null. An embed stores nothing by design. */
@@ -26,6 +26,13 @@ export function StorageNotice({ isBesideRun = false }: { readonly isBesideRun?: 
   const isShownBySession = useSessionState(({ notice }) => isBesideRun && notice?.code === code);
   if (code === null || isShownBySession) return null;
   return <Row code={code} onDismiss={dismiss} />;
+}
+
+/** Says that a reload would restore an earlier state of the run. */
+export function RunNotKeptNotice(): ReactNode {
+  const { store } = useSession();
+  const isShown = useSessionState(({ warnsNotKept }) => warnsNotKept);
+  return isShown && <Row code="run-not-kept" onDismiss={() => store.setState({ warnsNotKept: false })} />;
 }
 
 function Row({ code, onDismiss }: { readonly code: string; readonly onDismiss: () => void }) {
