@@ -1,6 +1,8 @@
 /** The speaker window has the presentation's keys, and no press is lost while a story opens. */
 import { ruleById, scenesOfRule } from '#scenario';
+import { EN } from '#view/text';
 import { presenter, teach } from '../support/controls.ts';
+import { pressAsScreenReader } from '../support/screen-reader.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -44,6 +46,22 @@ test('the speaker window tells a story, keeps its notes, and closes it', { tag: 
   await expect(headline(page)).toHaveText(SITUATION);
   await presenter(speaker).backToSlide.click();
   await expect(link(page)).toBeVisible();
+});
+
+test('a button of the speaker window keeps the focus for a screen reader, but not for a mouse', { tag: '@windows' }, async ({
+  page,
+  context,
+}) => {
+  await presentSlide(page);
+  const opened = context.waitForEvent('page');
+  await page.keyboard.press('n');
+  const next = (await opened).getByRole('button', { name: EN.present.window.buttons.next, exact: true });
+  await pressAsScreenReader(next);
+  await expect(headline(page)).toHaveText(SITUATION);
+  await expect(next).toBeFocused();
+  await next.click();
+  await expect(headline(page)).toHaveText(QUESTION);
+  await expect(next).not.toBeFocused();
 });
 
 test('quick presses open a story and reach its harm', async ({ page }) => {

@@ -1,12 +1,14 @@
 /** A button does what its key does, and refuses or waits only with a reason. */
 import { readFileSync } from 'node:fs';
-import { decodeLink, presetScenario } from '#scenario';
+import { decodeLink, encodeLink, presetScenario } from '#scenario';
+import { LIMITS } from '#sim';
 import { EN } from '#view/text';
 import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { dialogs, learn, scenarioNamed } from '../support/controls.ts';
 import { letFall } from '../support/handing.ts';
-import { expect, type Locator, type Page, test } from '../support/test.ts';
+import { pressAsScreenReader } from '../support/screen-reader.ts';
+import { expect, type Page, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
@@ -133,16 +135,6 @@ test('Skip to the outcome is offered while the run has commands of the user, als
   await expect(skip).toBeVisible();
 });
 
-/** Sends the events by which Chromium performs a control's default action for a screen reader. */
-async function pressAsScreenReader(control: Locator): Promise<void> {
-  await control.focus();
-  const mouse = { pointerType: 'mouse', width: 1, height: 1, pressure: 0, buttons: 1, bubbles: true, cancelable: true };
-  await control.evaluate((element, fields) => {
-    element.dispatchEvent(new PointerEvent('pointerdown', fields));
-    element.dispatchEvent(new PointerEvent('click', { ...fields, detail: 1 }));
-  }, mouse);
-}
-
 test('a screen reader’s press on Draw a partition opens the groups, as Enter does', async ({ page }) => {
   await new ClusterPage(page).open('#calm-election?step=58', 'learn');
   await pressAsScreenReader(page.locator('[data-menu="partition"]'));
@@ -168,6 +160,20 @@ test('Split refuses a key outside its region, until the key is corrected', async
   await expect(refusal).toBeHidden();
   await field.press('Enter');
   await expect(page).toHaveURL(/#v1\//);
+});
+
+test('Split names the limit on regions, and gives no command', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const twoRegions = presetScenario('two-regions');
+  const [first] = twoRegions.cluster.regions;
+  const further = Array.from({ length: LIMITS.regions - 1 }, (_, i) => ({ ...first, from: `k${i + 10}` }));
+  const scenario = { ...twoRegions, name: 'Full', cluster: { ...twoRegions.cluster, regions: [first, ...further] }, acts: [] };
+  await page.goto(`./?tab=regions#${await encodeLink({ scenario, step: 2_000 }, presetScenario)}`);
+  await cluster.settled();
+  const hash = await cluster.hash();
+  await page.getByRole('button', { name: 'Split', exact: true }).click();
+  await expect(page.getByRole('alert').filter({ hasText: 'regions' })).toHaveText('A run can create at most 64 regions.');
+  expect(await cluster.hash()).toBe(hash);
 });
 
 test('a double click on Split gives one command', async ({ page }) => {

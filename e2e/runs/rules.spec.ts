@@ -28,6 +28,19 @@ test('from a slide, two inputs open a rule, which can be kept and left', async (
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
 });
 
+/** Runs in the page. Returns the words that are spread over two lines, or reach beyond their cell. */
+function brokenWords(cells) {
+  return cells.flatMap((cell) =>
+    [...cell.textContent.matchAll(/\w+/g)].flatMap(({ 0: word, index }) => {
+      const range = new Range();
+      range.setStart(cell.firstChild, index);
+      range.setEnd(cell.firstChild, index + word.length);
+      const [line, ...further] = range.getClientRects();
+      return further.length > 0 || line.right > cell.getBoundingClientRect().right ? word : [];
+    }),
+  );
+}
+
 test('a question finds its rule, which is then tried on the open run', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#leader-crash?step=60');
@@ -37,6 +50,10 @@ test('a question finds its rule, which is then tried on the open run', async ({ 
   await expect(headline(page)).toHaveText('Without this rule, a restart gives term 1 two leaders.');
   await cluster.button('Full summaries').click();
   await expect(page.getByRole('dialog').getByRole('row', { name: /^Safety/ })).toContainText('No violation.Violated: Election safety');
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 664 });
+  expect(await page.getByRole('dialog').getByRole('rowheader').evaluateAll(brokenWords)).toEqual([]);
+  await page.setViewportSize(size);
   await page.keyboard.press('Escape');
   await cluster.button('Try it on my run').click();
   await expect(page).toHaveURL(/#leader-crash\?.*versus=brokenRules\+M02/);

@@ -97,4 +97,12 @@ describe('a recorded link of version 1', () => {
     await (change === 'act' ? session.act({ type: 'crash', node: 1 }) : session[change](2));
     expect([session.scenario() === before, session.store.getState().notice?.code]).toEqual([true, 'recorded-run']);
   });
+
+  test('says that it ends only at its last step', async () => {
+    const { session } = await openTestSession({ fragment });
+    await session.runUntil({ name: 'term', happens: () => false });
+    expect(session.store.getState().notice?.code).toBe('recording-end');
+    session.previous();
+    expect(session.store.getState().notice).toBeNull();
+  });
 });

@@ -196,6 +196,17 @@ describe('going on', () => {
     await comparison.showOutcome();
     expect(await second.tryAct({ type: 'deliver', message: framesShown(comparison)[1].flights[0].id })).toBe(false);
     expect(session.store.getState().notice.code).toBe('message-in-second-only');
+    await session.setVersus(null);
+    expect(session.store.getState().notice).toBeNull();
+  });
+
+  test('the notice that a view shows only one run stays after a step, and leaves with the comparison', async () => {
+    const { session } = await compare(scenarioOf(CRASH), 'preVote on');
+    session.store.setState({ notice: { code: 'view-of-one-run', detail: '' } });
+    await session.next();
+    expect(session.store.getState().notice?.code).toBe('view-of-one-run');
+    await session.setVersus(null);
+    expect(session.store.getState().notice).toBeNull();
   });
 
   test('a command goes to a branch too, and Undo takes it back', async () => {
