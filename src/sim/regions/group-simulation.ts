@@ -43,6 +43,7 @@ export class GroupSimulation extends Simulation {
     return next?.type === 'deliver' && this.machine(next.node).view.health !== 'up' ? { ...next, type: 'boot' } : next;
   }
 
+  /** Records the event as any simulation does, and adds the facts and violations that only regions have. */
   override settle(event: SimEvent, output: NodeOutput | undefined): Frame {
     const before = nodeOf(this.frame.nodes, event.node);
     const { input } = event;
@@ -51,19 +52,15 @@ export class GroupSimulation extends Simulation {
     this.callWithoutReplica = 0;
     if (callWithoutReplica > 0)
       this.calls.answer({ call: callWithoutReplica, result: { ok: false, refused: true, reason: 'region-not-found' } }, event.time);
-    // A message that never reached the core counts only as ticks, so that the monitors expect no reaction to it.
-    const isIgnored = output?.facts.some(({ type }) => type === 'LetterIgnored' || type === 'MemberLeft' || type === 'FellAsleep');
-    // The core does not count the ticks that passed during hibernation.
-    const ticks = before?.member?.isAsleep === true ? 0 : (input?.ticks ?? 0);
-    const withCountedTicks = input === undefined || ticks === input.ticks ? event : { ...event, input: { ...input, ticks } as NodeInput };
-    const given = isIgnored ? { ...event, input: { type: 'tick', ticks } as const } : withCountedTicks;
-    const frame = super.settle(given, output);
+    const coreEvent = asSeenByCore(event, output, before);
+    const frame = super.settle(coreEvent, output);
     const after = nodeOf(frame.nodes, event.node);
-    const isAutoSplit = given.event.type === 'timer' && input?.type === 'admin' && input.op.type === 'split';
+    const isAutoSplit = event.event.type === 'timer' && input?.type === 'admin' && input.op.type === 'split';
     const extraFacts = isAutoSplit ? this.tooLarge(frame, input.op.key) : ownFacts;
     const findings =
-      after === undefined ? [] : this.regionFindings(before, after, { input, output, coreInput: given.input, time: frame.time });
+      after === undefined ? [] : this.regionFindings(before, after, { input, output, coreInput: coreEvent.input, time: frame.time });
     if (findings.length + extraFacts.length === 0) return frame;
+    // A violation is expected once a node has had a fault that Raft does not claim to tolerate.
     const expected = frame.nodes.some(({ faults }) => faults.beyondModel);
     const broken = findings.map((finding) => ({ ...finding, frame: frame.number, expected }));
     this.frame = changeFrame(frame, { facts: [...extraFacts, ...frame.facts], violations: [...frame.violations, ...broken] });
@@ -89,6 +86,7 @@ export class GroupSimulation extends Simulation {
     ];
   }
 
+  /** Returns the fact that explains why the region splits itself at `key`. */
   private tooLarge({ nodes }: Frame, key: string): Frame['facts'] {
     const keys = leaderOf({ nodes })?.pairs.size ?? 0;
     return [{ type: 'RegionTooLarge', keys, most: this.setup.regionKeys, key }];
@@ -159,4 +157,15 @@ export class GroupSimulation extends Simulation {
     const input = this.ask(node, op, time, version);
     return { time, node, input, event: { type: 'retry', node, call: input.request.call, because } };
   }
+}
+
+/** Returns the event with the input that reached the replica's Raft core, so that the monitors expect no reaction to anything else. */
+function asSeenByCore(event: SimEvent, output: NodeOutput | undefined, before: NodeView | undefined): SimEvent {
+  const { input } = event;
+  // The core does not count the ticks that passed during hibernation.
+  const ticks = before?.member?.isAsleep === true ? 0 : (input?.ticks ?? 0);
+  const hasMissedCore = output?.facts.some(({ type }) => type === 'LetterIgnored' || type === 'MemberLeft' || type === 'FellAsleep');
+  if (hasMissedCore) return { ...event, input: { type: 'tick', ticks } };
+  if (input === undefined || ticks === input.ticks) return event;
+  return { ...event, input: { ...input, ticks } as NodeInput };
 }

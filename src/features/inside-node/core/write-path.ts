@@ -69,9 +69,13 @@ export function writePathOf(
   const stops = stopsOf(asked, askedIn, leader, AT_LEADER);
   // Each follower's stops are collected, because the commit will show only later whose acknowledgement completes the majority.
   const followers = new Map<NodeId, WritePathStop[]>();
-  const seen = { saved: false, committedBy: 0, applied: false, answered: false, followed: false };
+  let hasLeaderSaved = false;
+  // The follower whose acknowledgement completed the majority, or 0 before the commit.
+  let committedBy = 0;
+  let hasFollowerApplied = false;
+  let isAnswered = false;
   const end = Math.min(insides.last.number, askedIn + MAX_FRAMES);
-  for (let number = askedIn + 1; number <= end && !(seen.answered && seen.followed); number++) {
+  for (let number = askedIn + 1; number <= end && !(isAnswered && hasFollowerApplied); number++) {
     const frame = frameAt(number);
     const node = machineOf(frame);
     if (node === 0) continue;
@@ -80,41 +84,37 @@ export function writePathOf(
       const followerStops = followers.get(node);
       if (followerStops === undefined) {
         if (hasStepFor(steps, 'append', entry)) followers.set(node, stopsOf(steps, number, node, AT_FOLLOWER));
-      } else if (seen.committedBy === 0) {
-        const saved =
-          (frame.nodes[node - 1]?.durable.last.index ?? 0) >= entry &&
-          !followerStops.some(({ frame }) => frame > (followerStops[0]?.frame ?? 0));
-        if (saved) followerStops.push(...stopsOf(steps, number, node, { flushed: 9, send: 9 }));
+      } else if (committedBy === 0) {
+        // The follower's path has at most one further event: the end of its fsync, in which it sends the acknowledgement.
+        const hasFurtherEvent = followerStops.some((stop) => stop.frame > (followerStops[0]?.frame ?? 0));
+        if (hasSaved(frame, node, entry) && !hasFurtherEvent) followerStops.push(...stopsOf(steps, number, node, { flushed: 9, send: 9 }));
       }
-      if (node === seen.committedBy && !seen.followed && hasStepFor(steps, 'apply', entry)) {
-        seen.followed = true;
+      if (node === committedBy && !hasFollowerApplied && hasStepFor(steps, 'apply', entry)) {
+        hasFollowerApplied = true;
         stops.push(...stopsOf(steps, number, node, { commit: 13, apply: 13 }));
       }
       continue;
     }
-    if (seen.committedBy === 0 && hasStepFor(steps, 'commit', entry)) {
+    if (committedBy === 0 && hasStepFor(steps, 'commit', entry)) {
       const { event } = frame;
-      seen.committedBy = event.type === 'deliver' ? event.flight.message.from : 0;
-      const follower = followers.get(seen.committedBy);
+      committedBy = event.type === 'deliver' ? event.flight.message.from : 0;
+      const follower = followers.get(committedBy);
       if (follower === undefined) return undefined;
       stops.push(...follower, ...stopsOf(steps, number, leader, COMMITTING));
-    } else if (!seen.saved && seen.committedBy === 0 && steps[0]?.kind === 'flushed') {
-      seen.saved = (frame.nodes[leader - 1]?.durable.last.index ?? 0) >= entry;
+    } else if (!hasLeaderSaved && committedBy === 0 && steps[0]?.kind === 'flushed') {
+      hasLeaderSaved = hasSaved(frame, leader, entry);
       // The leader's fsync belongs to step 5. If it ends after a follower has appended, it is left out, so that the steps never go
       // backwards.
-      if (seen.saved && followers.size === 0) stops.push(...stopsOf(steps, number, leader, { flushed: 5, advance: 5 }));
+      if (hasLeaderSaved && followers.size === 0) stops.push(...stopsOf(steps, number, leader, { flushed: 5, advance: 5 }));
     }
-    if (seen.committedBy > 0 && !seen.answered) {
-      const stepsOfWrite = steps.map((step) =>
-        (step.kind === 'apply' && covers(step, entry)) || (step.kind === 'answer' && step.call === call) ? step : undefined,
-      );
-      stepsOfWrite.forEach((step, at) => {
-        if (step !== undefined) stops.push({ frame: number, node: leader, at, number: 13 });
-        seen.answered ||= step?.kind === 'answer';
-      });
+    if (committedBy === 0 || isAnswered) continue;
+    for (const [at, step] of steps.entries()) {
+      const isAnswer = step.kind === 'answer' && step.call === call;
+      if (isAnswer || (step.kind === 'apply' && covers(step, entry))) stops.push({ frame: number, node: leader, at, number: 13 });
+      isAnswered ||= isAnswer;
     }
   }
-  return { call, entry, follower: seen.committedBy, stops, isComplete: seen.answered && seen.followed };
+  return { call, entry, follower: committedBy, stops, isComplete: isAnswered && hasFollowerApplied };
 }
 
 /** Returns a stop for each substep whose kind has a step in `numbers`. */
@@ -128,6 +128,10 @@ function stopsOf(
     const number = numbers[kind];
     return number === undefined ? [] : [{ frame, node, at, number }];
   });
+}
+
+function hasSaved({ nodes }: Frame, node: NodeId, entry: Index): boolean {
+  return (nodes[node - 1]?.durable.last.index ?? 0) >= entry;
 }
 
 function hasStepFor(steps: readonly Substep[], kind: SubstepKind, entry: Index): boolean {
