@@ -30,6 +30,21 @@ for (const [place, query] of [
   });
 }
 
+test('on a small projector, Next shows the log on disk when the leader persists the entry', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const cluster = new ClusterPage(page);
+  await page.goto('./#inside-write');
+  await cluster.settled();
+  await page.keyboard.press('p');
+  await cluster.button(/^Next scene \(/).click();
+  await expect(page.getByText('The leader persists the entry', { exact: true })).toBeVisible();
+  await cluster.settled();
+  const picture = page.getByRole('group', { name: '3 · leader · term 1' });
+  // The slide is scaled, so the ratio of a whole label can be rounded to just below 1.
+  for (const label of ['On disk', 'Node loop: this Ready'])
+    await expect(picture.getByText(label, { exact: true })).toBeInViewport({ ratio: 0.99 });
+});
+
 /** Opens "Lose the quorum", and crashes these nodes by their keys. */
 async function crashInChallenge(page: Page, choose: (leader: number, followers: number[]) => number[]): Promise<ClusterPage> {
   await page.goto('./#?lesson=challenges/06-standstill');
@@ -160,6 +175,17 @@ test('Split refuses a key outside its region, until the key is corrected', async
   await expect(refusal).toBeHidden();
   await field.press('Enter');
   await expect(page).toHaveURL(/#v1\//);
+});
+
+test('on a phone, the whole refusal of Split is in view, together with the key', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./?tab=regions#two-regions?step=60&region=2');
+  const field = page.getByRole('textbox', { name: 'Split region 2 at key' });
+  await field.fill('S');
+  await field.press('Enter');
+  // Scrolling goes by whole pixels, so a fraction of one may stay hidden.
+  await expect(page.getByRole('alert').filter({ hasText: 'region 2' })).toBeInViewport({ ratio: 0.98 });
+  await expect(field).toBeInViewport({ ratio: 1 });
 });
 
 test('Split names the limit on regions, and gives no command', async ({ page }) => {

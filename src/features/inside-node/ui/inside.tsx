@@ -105,15 +105,23 @@ export function Inside() {
   );
 }
 
-/** On a stage that is too low for the picture, scrolls to the part at which the substep ends. Returns the pixels scrolled. */
+/** On a stage that is too low for the picture, scrolls to the parts that the substep uses. Returns the pixels scrolled. */
 function useReveal(box: React.RefObject<HTMLElement | null>, scene: InsideScene | undefined, height: number): number {
-  const station = scene?.lit.at(-1);
-  const part = station && scene?.places.stations[station];
-  const top = part && Math.max(0, part.y + part.height + 6 - height);
+  const top = scene && scrollToShow(scene, height);
   useEffect(() => {
     if (top !== undefined) box.current?.scrollTo({ top });
   }, [box, top]);
   return top ?? 0;
+}
+
+/** Returns the scroll position that shows the lowest lit part. If not all fit, the part at which the substep ends stays in view. */
+function scrollToShow({ lit, places }: InsideScene, height: number): number | undefined {
+  const parts = lit.flatMap((station) => places.stations[station] ?? []);
+  const last = parts.at(-1);
+  if (last === undefined) return undefined;
+  const positionFor = (part: typeof last): number => part.y + part.height + 6 - height;
+  const lowest = Math.max(...parts.map(positionFor));
+  return Math.max(0, positionFor(last), Math.min(lowest, last.y));
 }
 
 /** Names the node under the picture, while its tab is scrolled out of sight. */
