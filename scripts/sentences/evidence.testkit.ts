@@ -17,7 +17,8 @@ const changesKey = (changes) => changes?.map(({ type, nodeId }) => `${type} ${no
 
 function demotedBy({ node, changes: [change, another] }, nodes) {
   const isDemotion = change?.type === 'ConfChangeAddLearnerNode' && another === undefined;
-  return isDemotion && nodes[node - 1].conf.voters.includes(change.nodeId) ? change.nodeId : undefined;
+  // In the changed run of a comparison, a command may go to a node that does not exist.
+  return isDemotion && nodes[node - 1]?.conf.voters.includes(change.nodeId) ? change.nodeId : undefined;
 }
 
 function kindOf(command, nodes) {

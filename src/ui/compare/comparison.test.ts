@@ -21,6 +21,14 @@ const numbers = (comparison) => framesShown(comparison).map(({ number }) => numb
 const texts = (outcome, key) => outcome.lines.find((line) => line.key.includes(key)).cells.map((cell) => cell?.text.text);
 const commands = (session) => session.scenario().acts.map(({ command }) => command.type);
 
+test('a command that adds a learner in one run and demotes a voter in the other gets a line for each', async () => {
+  const steps = ['when agreed: add-machine', 'after 20ms: conf-change at leader learner 4'];
+  const outcome = await outcomesOf(await compare(scenarioOf(steps, THREE_NODES.slice(0, 1)), 'voters 4'));
+  const [committed, absent] = [expect.stringMatching(/^Committed/), 'Not given in this run.'];
+  expect(texts(outcome, 'Add learner 4')).toEqual([committed, absent]);
+  expect(texts(outcome, 'Demote node 4')).toEqual([absent, committed]);
+});
+
 describe('the first difference', () => {
   test('is the vote that only the changed rule grants', async () => {
     const { comparison } = await compare(scenarioOf(STALE_CANDIDATE, ['algorithm: paper']), 'change vote-for-any-log');

@@ -25,6 +25,8 @@ export function pairRequests([ours, theirs]: Pair<readonly RequestFate[]>, align
 function asksTheSame(requests: Pair<RequestFate>): boolean {
   const [ours, theirs] = mapPair(requests, ({ kind }) => {
     if (kind.type === 'transfer') return `transfer ${kind.to}`;
+    // The same command adds a learner in one run, and demotes a voter in a run that began with more nodes.
+    if (kind.type === 'change' && kind.demotes !== undefined) return `demote ${kind.demotes}`;
     if (kind.type === 'change') return kind.changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join();
     const { op } = kind;
     return JSON.stringify([op.type, op.key, 'value' in op && op.value, 'expect' in op && op.expect]);
