@@ -32,6 +32,8 @@ async function visit(browser: Browser, address: string): Promise<readonly number
     await page.evaluate(listen);
     await page.keyboard.press('k');
     times.push(await page.evaluate(() => (window as unknown as { answered: Promise<number> }).answered));
+    // The first command starts playback. After Pause, further commands leave the run paused.
+    if (times.length === 1) await page.keyboard.press('Space');
     await settled();
   }
   await page.close();
