@@ -235,7 +235,7 @@ test('Play at the end of the run says what to do instead, until the user does it
   const notice = page.locator('[data-code="manual-waits"]');
   await cluster.open(WAITING, 'learn');
   await page.locator('[data-part="play"]').click();
-  await expect(notice).toHaveText('In Manual, nothing happens by itself. Deliver a message, or choose Timed.');
+  await expect(notice).toHaveText('In Manual, nothing happens by itself. Deliver a message, time out a node, or choose Timed.');
   await page.getByRole('button', { name: 'Deliver all', exact: true }).click();
   await expect(notice).toHaveCount(0);
 });
