@@ -48,6 +48,8 @@ export class Wanderer {
   readonly #cluster: ClusterPage;
   readonly #random: Random;
   readonly #scenarios = [...SCENARIOS];
+  /** The runs that may be the laboratory's. A changed rule joins them when the user opens it from the list of scenarios. */
+  readonly #ownRuns = ['calm-election', ...SCENARIOS];
   /** The run that the user changed last. */
   #work: Work | undefined;
   /** The workers of earlier runs, which prove nothing about the open one. */
@@ -193,7 +195,7 @@ export class Wanderer {
     await this.#page.keyboard.press('Control+z');
     await this.#cluster.settled();
     const undone = await this.#shownLink();
-    expect(['calm-election', ...SCENARIOS], 'Undo shows a run of the user').toContain(nameOfRun(undone));
+    expect(this.#ownRuns, 'Undo shows a run of the user').toContain(nameOfRun(undone));
     if (expected !== undefined) expect(undone, 'Undo takes back the last command').toBe(expected);
     await this.#page.keyboard.press('Control+y');
     await this.#cluster.settled();
@@ -217,6 +219,7 @@ export class Wanderer {
     await expect(offer, 'the list of scenarios offers the changed run').toBeVisible();
     await offer.click();
     await expect.poll(() => withoutPosition(new URL(this.#page.url()).hash), 'the offer opens the changed run').toBe(link);
+    this.#ownRuns.push(nameOfRun(link));
     await this.#cluster.settled();
   }
 }
