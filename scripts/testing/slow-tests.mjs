@@ -31,8 +31,11 @@ export function slowFilesAfter(listed, files, workload) {
   return [...slow].sort();
 }
 
+/** A listed test of a real etcd stays in the list however fast it is, because the default tier starts no etcd. */
 export function updateSlowTests(files, workload) {
-  const slow = slowFilesAfter(SLOW_TESTS, files, workload).filter((path) => existsSync(resolve(ROOT, path)));
+  const usesRealEtcd = (path) => SLOW_TESTS.includes(path) && readFileSync(resolve(ROOT, path), 'utf8').includes('skipsRealEtcd');
+  const timed = files.filter(({ path }) => !usesRealEtcd(path));
+  const slow = slowFilesAfter(SLOW_TESTS, timed, workload).filter((path) => existsSync(resolve(ROOT, path)));
   writeFileSync(LIST, [HEADER, ...slow, ''].join('\n'));
   return slow;
 }
