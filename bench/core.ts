@@ -134,7 +134,7 @@ function nanoseconds(workload: Workload, count: number): number {
 function timeOf(workload: Workload, roundNanos: number): number {
   let count = 100;
   // Warm up first. Otherwise compilation makes a few operations look like a whole round, and all rounds end before the code is optimised.
-  for (let spent = 0; spent < WARM_UP_ROUNDS * roundNanos; ) spent += nanoseconds(workload, count);
+  for (let spent = 0; spent < WARM_UP_ROUNDS * roundNanos;) spent += nanoseconds(workload, count);
   while (nanoseconds(workload, count / 2) < roundNanos / 2) count *= 2;
   const rounds = Array.from({ length: ROUNDS }, () => nanoseconds(workload, count) / count).sort((a, b) => a - b);
   return rounds[ROUNDS >>> 1] as number;

@@ -128,7 +128,7 @@ test('the warning that a long run cannot be kept stays beside another notice, un
   await cluster.open('#leader-crash?step=30');
   await page.evaluate(() => {
     let filler = 0;
-    for (let size = 2 ** 22; size >= 1_024; ) {
+    for (let size = 2 ** 22; size >= 1_024;) {
       try {
         sessionStorage.setItem(`filler-${filler++}`, 'x'.repeat(size));
       } catch {

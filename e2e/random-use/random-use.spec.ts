@@ -161,7 +161,7 @@ test('the watchdog reports an endless loop, but not a page that is only busy', a
   const page = await browser.newPage();
   const { frozen } = await watchForFreeze(browser, page, { processor: 2, clock: 120 });
   const busy = page.evaluate(() => {
-    for (const end = performance.now() + 1_000; performance.now() < end; );
+    for (const end = performance.now() + 1_000; performance.now() < end;);
     return 'answered';
   });
   expect(await Promise.race([busy, frozen])).toBe('answered');

@@ -142,7 +142,7 @@ class User {
   /** Plays single animation frames until the messages have rested and move on, which is when they are fastest. */
   async pictureAfterHold() {
     let picture = await this.glance(1);
-    for (let framesAtRest = 0; ; ) {
+    for (let framesAtRest = 0; ;) {
       const before = picture;
       picture = await this.glance(1);
       const isAtRest = Object.keys(before.tokens).length > 0 && isDeepStrictEqual(before.tokens, picture.tokens);

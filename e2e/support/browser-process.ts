@@ -75,7 +75,7 @@ const LAST = 4;
 export function endsInside(path: string): boolean {
   const log = readFileSync(path);
   let inside = false;
-  for (let at = 0; at < log.length; ) {
+  for (let at = 0; at < log.length;) {
     const room = BLOCK - (at % BLOCK);
     if (room < RECORD_HEADER) {
       at += room;

@@ -57,7 +57,7 @@ export async function* tarEntries(path: string, archive: Content): AsyncGenerato
 /** The header of the next entry with the extension headers before it, or undefined at the end marker. */
 async function headersAt(path: string, archive: Content, offset: number): Promise<Uint8Array | undefined> {
   const blocks: Uint8Array[] = [];
-  for (let length = 0; length <= EXTENSION_BYTES; ) {
+  for (let length = 0; length <= EXTENSION_BYTES;) {
     const header = await readRange(archive, offset + length, BLOCK);
     if (header.length < BLOCK) throw new InputError(path, { code: 'cut' });
     if (header.every((byte) => byte === 0)) return undefined;

@@ -93,7 +93,7 @@ function recordRangesIn(disk: Disk, path: string): readonly RecordRange[] {
   const { buffer } = file;
   const view = new DataView(buffer.buffer, buffer.byteOffset, buffer.length);
   const ranges: RecordRange[] = [];
-  for (let offset = 0; offset + LENGTH_BYTES <= buffer.length; ) {
+  for (let offset = 0; offset + LENGTH_BYTES <= buffer.length;) {
     const record = view.getUint32(offset, true);
     const bytes = LENGTH_BYTES + record + ((8 - (record % 8)) % 8);
     if (record === 0 || offset + bytes > file.size) break;

@@ -29,7 +29,7 @@ const WRITTEN_FIELDS = 3;
 
 /** etcd's rule: split at the file's 512-byte boundaries, some piece of [from, to) is all zero. */
 export function hasZeroSector(buffer: Uint8Array, from: number, to: number): boolean {
-  for (let piece = from; piece < to; ) {
+  for (let piece = from; piece < to;) {
     const end = Math.min(to, piece - (piece % SECTOR_BYTES) + SECTOR_BYTES);
     if (isZero(buffer, piece, end)) return true;
     piece = end;

@@ -259,7 +259,7 @@ function stabilize(cluster: TranscriptCluster, directive: Directive): string | u
 }
 
 function stabilizeAll(cluster: TranscriptCluster, ids: readonly NodeId[]): string | undefined {
-  for (let done = false; !done; ) {
+  for (let done = false; !done;) {
     done = true;
     for (const id of ids.filter((each) => cluster.hasReady(each))) {
       done = false;

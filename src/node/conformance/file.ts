@@ -39,7 +39,7 @@ export function parseTranscript(text: string): TranscriptFile {
   if (lines.at(-1) === '') lines.pop();
   const directives: Directive[] = [];
   let start = 0;
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const head = readHead(lines, at);
     if (head.text === '') {
       at = head.next;

@@ -16,7 +16,7 @@ const PRINTABLE = /[\p{L}\p{M}\p{N}\p{P}\p{S} ]/u;
 
 export function quote(bytes: Uint8Array): string {
   let text = '"';
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = sequenceLength(bytes, at);
     text += length === 0 ? `\\x${hexDigits(bytes[at] as number, 2)}` : quoteCharacter(decode(bytes.subarray(at, at + length)));
     at += Math.max(1, length);

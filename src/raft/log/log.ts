@@ -183,7 +183,7 @@ export class RaftLog {
 
   /** Is there a configuration change that is committed and not applied? */
   hasUnappliedConfChange(): boolean {
-    for (let lo = this.applied + 1; lo <= this.committed; ) {
+    for (let lo = this.applied + 1; lo <= this.committed;) {
       const page = this.slice(lo, this.committed + 1, this.maxApplyingSize);
       if (typeof page === 'string') return panic(`error scanning unapplied entries [${lo}, ${this.committed + 1}): ${page}`);
       if (page.some((entry) => entry.type !== 'EntryNormal')) return true;

@@ -61,7 +61,7 @@ const PACE = 700_000;
 function frames(world: World, answer: (event: SimEvent) => NodeOutput | undefined): readonly Frame[] {
   const waiting = [...ACTS];
   const made: Frame[] = [];
-  for (let acts = 1; (made.at(-1)?.time ?? 0) < 4_000_000; ) {
+  for (let acts = 1; (made.at(-1)?.time ?? 0) < 4_000_000;) {
     if ((world.peek()?.time ?? 0) >= acts * PACE && waiting.length > 0) world.act(waiting.shift() ?? expect.unreachable(), acts++ * PACE);
     const event = world.next() ?? expect.unreachable();
     made.push(world.settle(event, answer(event)));

@@ -102,7 +102,7 @@ function reachesMajority({ nodes }: Frame, node: NodeView, related: Relation): b
 function coreOf(frame: Frame, nodes: readonly NodeView[], related: Relation): ReadonlySet<NodeId> {
   const core = new Set(nodes.map(({ id }) => id));
   const isInside: Relation = (node, voter) => core.has(voter.id) && related(node, voter);
-  for (let size = 0; size !== core.size; ) {
+  for (let size = 0; size !== core.size;) {
     size = core.size;
     for (const node of nodes) if (core.has(node.id) && !reachesMajority(frame, node, isInside)) core.delete(node.id);
   }

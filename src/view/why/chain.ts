@@ -104,7 +104,7 @@ function otherCause(frame: FrameNumber | undefined, passage: Passage): CauseStep
 function* backwards({ causality, frameAt }: Walk, frame: Frame): Generator<Frame> {
   const machine = machineOf(frame);
   const incarnation = nodeOf(frame.nodes, machine)?.incarnation;
-  for (let here: Frame | undefined = frame; here !== undefined; ) {
+  for (let here: Frame | undefined = frame; here !== undefined;) {
     if (nodeOf(here.nodes, machine)?.incarnation !== incarnation) return;
     yield here;
     const earlier = previousOn(causality, here.number, machine, frameAt);

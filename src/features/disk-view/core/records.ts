@@ -31,7 +31,7 @@ export class RecordList {
       const path = walPath(name);
       const buffer = disk.read(path)?.buffer;
       if (buffer === undefined || path < (last?.path ?? '')) continue;
-      for (let offset = path === last?.path ? last.offset + last.bytes.length : 0; ; ) {
+      for (let offset = path === last?.path ? last.offset + last.bytes.length : 0; ;) {
         const isUnreadable = unreadable?.path === path && unreadable.offset === offset;
         const before = isUnreadable || isPastDamage ? known.get(`${path} ${offset}`) : undefined;
         const record = (before && changedRecord(buffer, before)) ?? recordAt(buffer, offset);

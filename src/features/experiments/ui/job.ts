@@ -97,7 +97,7 @@ export class Job {
   async #compute(signal: AbortSignal): Promise<void> {
     let worker = attemptNow(() => startTaskWorker('trial'));
     signal.addEventListener('abort', () => worker?.terminate());
-    for (let size = 1; this.#next < this.total && !signal.aborted; ) {
+    for (let size = 1; this.#next < this.total && !signal.aborted;) {
       const [from, to, began] = [this.#next, Math.min(this.total, this.#next + size), performance.now()];
       this.#next = to;
       let batch = worker && (await ask(worker, { source: this.#open.source, from, to }));

@@ -100,7 +100,7 @@ export function convertPasted(pasted: string, before: string, after: string): st
   const lines = pasted.split(/\r\n|[\r\n\u2029]/);
   const converted: string[] = [];
   let isInCode = before.split('\n').filter((line) => FENCE.test(line)).length % 2 === 1;
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const line = lines[at] ?? '';
     if (FENCE.test(line)) isInCode = !isInCode;
     const block = isInCode ? undefined : blockOf(lines.slice(at));

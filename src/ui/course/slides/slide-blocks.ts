@@ -56,7 +56,7 @@ function endOf(lines: Lines, start: number, continues: (line: string, at: number
 
 export function parseBlocks(lines: Lines): readonly Block[] {
   const blocks: Block[] = [];
-  for (let at = endOf(lines, -1, isBlank); at < lines.length; ) {
+  for (let at = endOf(lines, -1, isBlank); at < lines.length;) {
     const [block, end] = fencedCode(lines, at) ?? list(lines, at) ?? table(lines, at) ?? indentedCode(lines, at) ?? paragraph(lines, at);
     blocks.push(block);
     at = endOf(lines, end - 1, isBlank);

@@ -38,7 +38,7 @@ export async function readPlaces(): Promise<Places> {
   };
   const isGliding = () =>
     document.getAnimations().some((each) => (each instanceof CSSTransition || each.id === 'glide') && each.playState === 'running');
-  for (let last = ''; ; ) {
+  for (let last = ''; ;) {
     await new Promise(requestAnimationFrame);
     const places = read();
     // A new message appears once the one that caused it has arrived.

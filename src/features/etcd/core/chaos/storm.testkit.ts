@@ -68,7 +68,7 @@ export function storm(seed: number): Clients {
     }
   };
   while ((leaderOf(run.head) === undefined || run.head.time < 2 * SECOND) && clients.step());
-  for (let next = run.head.time; run.head.time < STORM && clients.step(); ) {
+  for (let next = run.head.time; run.head.time < STORM && clients.step();) {
     if (run.head.time < next) continue;
     next = run.head.time + 10_000 + chance.below(300_000);
     const node = 1 + chance.below(3);

@@ -94,7 +94,7 @@ export class Lab {
 
   /** Throws if the condition is never met. */
   until(isMet: () => boolean): void {
-    for (const end = this.now + PATIENCE; !isMet(); ) {
+    for (const end = this.now + PATIENCE; !isMet();) {
       if (this.now > end || !this.step()) throw new Error('the simulation has not reached the expected state');
     }
   }

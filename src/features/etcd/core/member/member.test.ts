@@ -21,7 +21,7 @@ class Lab {
   }
 
   wait(seconds: number): void {
-    for (const end = this.run.head.time + seconds * 1_000_000; this.run.head.time < end && this.run.step() !== undefined; );
+    for (const end = this.run.head.time + seconds * 1_000_000; this.run.head.time < end && this.run.step() !== undefined;);
   }
 
   get leader(): number {

@@ -303,7 +303,7 @@ export class Server {
 
   /** The leader answers in this member's place, as soon as there is one that can be reached. */
   *askLeader<T extends CallType>(call: Call<T>): Task<Answer<T>> {
-    for (const start = this.now; !this.isLate(start); ) {
+    for (const start = this.now; !this.isLate(start);) {
       const answer = this.raw.lead === NONE ? undefined : yield* this.peers.ask(this.raw.lead, call);
       if (answer !== undefined) return answer;
       yield () => this.raw.lead !== NONE || this.isLate(start);
@@ -316,7 +316,7 @@ export class Server {
     const start = this.now;
     const { lead } = this.raw;
     const context = Number(this.drawId() & 0xffff_ffffn);
-    for (let asked = -ASK_AGAIN; !this.isRead(context); ) {
+    for (let asked = -ASK_AGAIN; !this.isRead(context);) {
       if (this.isLate(start)) return ERRORS.timedOut;
       if (this.raw.lead !== lead && this.raw.lead !== NONE) return ERRORS.leaderChanged;
       if (this.now - asked >= ASK_AGAIN) {

@@ -85,7 +85,7 @@ export class Expression {
   private *matches(line: string): Generator<Matcher> {
     const matcher = this.compiled.matcher(line);
     let previousEnd = -1;
-    for (let from = 0; from <= line.length; ) {
+    for (let from = 0; from <= line.length;) {
       this.spendSearch(from === 0 || this.readsAhead ? line.length - from : 0);
       if (!matcher.find(from)) return;
       const end = matcher.end(this.group);

@@ -45,7 +45,7 @@ class Parser {
   script(): Script {
     if (++this.depth > MOST_NESTED) throw new SyntaxProblem('commands stand too deep within each other');
     const steps: Step[] = [];
-    for (let when: Step['when'] = 'always'; ; ) {
+    for (let when: Step['when'] = 'always'; ;) {
       this.skipBlank(true);
       if (this.isAtEnd()) {
         if (when !== 'always') this.unexpected();

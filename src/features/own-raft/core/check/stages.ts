@@ -156,7 +156,7 @@ function swarmRun(subject: Subject, stage: Stage, seed: number, number: number):
   // Ticks that send nothing do not count, so that a program which polls a timer meets as many faults as any other.
   const hasTime = ({ number: frame, time }: Frame): boolean =>
     frame < 5 * events || (frame < POLLED_RUN.events && time < POLLED_RUN.timeouts * trial.timeout);
-  for (let counted = 0; counted < events && hasTime(trial.head) && !trial.isOver; ) {
+  for (let counted = 0; counted < events && hasTime(trial.head) && !trial.isOver;) {
     const { event, flights, number: frame } = trial.head;
     const isIdle = event.type === 'origin' || event.type === 'boot' || (event.type === 'timer' && flights.at(-1)?.sentIn !== frame);
     const command = isIdle ? undefined : allowed(driver.next(trial.run), stage);

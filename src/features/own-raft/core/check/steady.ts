@@ -52,7 +52,7 @@ export function holdUnderLoad(trial: Trial, writes: number): void {
   const { time, nodes, number } = trial.head;
   const leader = agreedLeader(trial, nodes);
   const interval = Math.round(trial.timeout / writes);
-  for (let write = 1; leader !== undefined && write <= STEADY_FOR * writes && !trial.isOver && trial.head.number < number + MOST_LOADED; ) {
+  for (let write = 1; leader !== undefined && write <= STEADY_FOR * writes && !trial.isOver && trial.head.number < number + MOST_LOADED;) {
     const at = time + write * interval;
     if ((trial.run.due() ?? Number.POSITIVE_INFINITY) <= at) trial.step();
     else trial.run.act({ type: 'request', node: leader.id, op: { type: 'put', key: 'load', value: `${write++}` } }, at);

@@ -38,7 +38,7 @@ export function diffOfChange(source: string): readonly DiffLine[] {
         old[i]?.text === changed[j]?.text ? 1 + commonFrom(i + 1, j + 1) : Math.max(commonFrom(i + 1, j), commonFrom(i, j + 1));
   }
   const diff: DiffLine[] = [];
-  for (let [i, j] = [0, 0]; i < old.length || j < changed.length; ) {
+  for (let [i, j] = [0, 0]; i < old.length || j < changed.length;) {
     const [removed, added] = [old[i], changed[j]];
     if (removed?.text === added?.text) [i, j] = [i + 1, j + 1];
     else if (removed !== undefined && commonFrom(i + 1, j) === commonFrom(i, j)) {

@@ -51,7 +51,7 @@ export class JsonScanner {
     };
     this.#rest = '';
     let lineEnd = -1;
-    for (let at = carried === 0 ? from : 0; at < text.length; ) {
+    for (let at = carried === 0 ? from : 0; at < text.length;) {
       const char = text.charAt(at);
       if (char === '"') {
         const end = endOfString(text, at + 1);

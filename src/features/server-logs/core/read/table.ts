@@ -19,7 +19,7 @@ export function tableOf(line: string): Table | undefined {
 /** The cells of a row. Undefined if a quoted cell continues on the next line. */
 export function cellsOf(row: string, delimiter: string): readonly string[] | undefined {
   const cells: string[] = [];
-  for (let from = 0; from <= row.length; ) {
+  for (let from = 0; from <= row.length;) {
     let end = from;
     const isQuoted = row.charCodeAt(from) === 34;
     if (isQuoted) {

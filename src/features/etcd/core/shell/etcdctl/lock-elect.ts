@@ -116,7 +116,7 @@ function* observe(cli: Cli, client: RemoteClient, name: string): Task<void> {
   client.watch({ ...WATCH, key, rangeEnd }, ({ events }) => {
     hasChanged ||= events.length > 0;
   });
-  for (let shown = 0; !signals.isInterrupted; ) {
+  for (let shown = 0; !signals.isInterrupted;) {
     if (!hasChanged) {
       yield () => hasChanged || signals.isInterrupted;
       continue;

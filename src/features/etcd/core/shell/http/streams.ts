@@ -74,7 +74,7 @@ function* observe({ stdout }: Process, client: Client, body: unknown): Task<stri
     const inbox = new Inbox(client, { ...WATCH, ...keys, startRevision: header.revision + 1 });
     try {
       // Who is new leads if nobody did; when the leader is gone, the next one is looked for.
-      for (let isOver = false; !isOver; ) {
+      for (let isOver = false; !isOver;) {
         const response = yield* inbox.next();
         if (response === undefined) return '';
         if (isError(response)) return response;
