@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { BrowserModel, type Build, SCOPE } from './browser-model.testkit.ts';
 import { writeServiceWorker } from './service-worker-plugin.ts';
@@ -131,9 +131,9 @@ async function checkRecovery(model: BrowserModel, editsHtml: boolean): Promise<v
 
 test('random visits, deploys, network loss and storage faults keep the three invariants', async () => {
   const steps = fc.array(action, { minLength: 5, maxLength: 40, size: 'max' });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     steps,
-    fc.noShrink(fc.infiniteStream(fc.noBias(fc.nat(99)))),
+    fc.noShrink(fc.iterator(fc.noBias(fc.nat(99)), { minLength: Number.POSITIVE_INFINITY })),
     fc.boolean(),
     async (actions, delays, editsHtml) => {
       const model = new BrowserModel(builds[0] as Build, () => delays.next().value / 100);

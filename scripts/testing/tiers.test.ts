@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
 import { REASONS_TO_OMIT } from './omitted-in-ci.ts';

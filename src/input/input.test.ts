@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { packTar } from 'modern-tar';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -226,7 +226,7 @@ async function packed(text: string, layers: readonly (keyof typeof PACKERS)[]): 
 }
 
 test('any nesting of archives gives the same text and the same bytes at any offset', async () => {
-  const property = fc.asyncProperty(packings, fc.nat(500_000), fc.nat(100_000), async (layers, offset, length) => {
+  const property = fc.property(packings, fc.nat(500_000), fc.nat(100_000), async (layers, offset, length) => {
     const file = await only('a', await packed(LOG, layers));
     expect(await file.readText(1e7)).toBe(LOG);
     if (layers.every((layer) => layer === 'tar' || layer === 'stored')) expect(file.isCompressed).toBe(false);
@@ -238,7 +238,7 @@ test('any nesting of archives gives the same text and the same bytes at any offs
 
 test('a changed or cut archive fails only with an InputError', async () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 });
-  const property = fc.asyncProperty(packings, changes, fc.nat(40), async (layers, edits, cut) => {
+  const property = fc.property(packings, changes, fc.nat(40), async (layers, edits, cut) => {
     const bytes = await packed(LOG.slice(0, 300), layers);
     for (const [at, value] of edits) bytes[at % bytes.length] = value;
     try {

@@ -3,7 +3,7 @@
  * Also covers the behaviour of etcd's TestLeaderElectionOverwriteNewerLogsPreVote, TestCandidateSelfVoteAfterLostElectionPreVote,
  * TestBasicProgress, TestRestart, TestPause.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { AppliedChange, Options } from './cluster.testkit.ts';
 import { bytes, cluster, TestNode } from './cluster.testkit.ts';
@@ -266,8 +266,8 @@ function outlast({ size, seed, options, steps }: Setting): World {
   return world;
 }
 
-test('three to seven cores keep the five properties whatever the network and crashes do, and agree once it heals', () => {
-  fc.assert(
+test('three to seven cores keep the five properties whatever the network and crashes do, and agree once it heals', async () => {
+  await fc.assert(
     fc.property(settings, (setting) => {
       outlast(setting);
     }),
@@ -275,9 +275,9 @@ test('three to seven cores keep the five properties whatever the network and cra
   );
 });
 
-test('in the storms there are elections, commits, conflicts and snapshots', () => {
+test('in the storms there are elections, commits, conflicts and snapshots', async () => {
   const seen = { BecameLeader: 0, ConflictFound: 0, SnapshotRestored: 0, VoteRejected: 0, AppendRejected: 0 };
-  for (const setting of fc.sample(settings, { numRuns: 40 })) {
+  for (const setting of await fc.sample(settings, { numRuns: 40 })) {
     const world = outlast(setting);
     for (const type of Object.keys(seen) as (keyof typeof seen)[]) {
       if (world.nodes.some((node) => node.noticed(type).length > 0)) seen[type]++;
@@ -286,7 +286,7 @@ test('in the storms there are elections, commits, conflicts and snapshots', () =
   for (const worlds of Object.values(seen)) expect(worlds).toBeGreaterThan(0);
 });
 
-test('the properties hold while members come and go', () => {
+test('the properties hold while members come and go', async () => {
   const run = ({ size, seed, options, steps }: Setting) => {
     const world = new World(size, seed, options);
     for (const step of steps) {
@@ -295,8 +295,8 @@ test('the properties hold while members come and go', () => {
     }
     return world.nodes.flatMap((node) => node.changes).length;
   };
-  expect(fc.sample(changing, { numRuns: 10 }).map(run)).toContainEqual(expect.toSatisfy((changes: number) => changes > 20));
-  fc.assert(
+  expect((await fc.sample(changing, { numRuns: 10 })).map(run)).toContainEqual(expect.toSatisfy((changes: number) => changes > 20));
+  await fc.assert(
     fc.property(changing, (setting) => void run(setting)),
     { numRuns: 15 },
   );
@@ -330,7 +330,7 @@ test.each<[string, Partial<Rules>]>([
   ['votes for candidates whose log is behind', { isUpToDate: () => true }],
   ['decides with one vote', { quorumSize: () => 1 }],
   ['accepts every append', { previousMatches: () => true }],
-])('a core that %s is found out', (_, broken) => {
+])('a core that %s is found out', async (_, broken) => {
   const rules = { ...RULES, ...broken };
   const sound = fc.property(settings, ({ size, seed, options, steps }) => {
     const world = new World(size, seed, { ...options, rules });
@@ -339,5 +339,5 @@ test.each<[string, Partial<Rules>]>([
       world.check();
     }
   });
-  expect(fc.check(sound, { numRuns: 2_000, endOnFailure: true }).failed).toBe(true);
+  await expect(fc.assert(sound, { numRuns: 2_000, endOnFailure: true })).rejects.toThrow(/^Property failed/);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isPlain, plainOf } from './plain-text.ts';
 
@@ -39,8 +39,8 @@ test.each([
   expect([isPlain(text), plainOf(text)]).toEqual([true, text]);
 });
 
-test('whatever is typed can be read again from a link', () => {
-  fc.assert(
+test('whatever is typed can be read again from a link', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(isPlain(plainOf(text))).toBe(true);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeLink, framesOfActs, presetScenario, runScenario } from '#scenario';
 import type { Command } from '#sim';
@@ -85,7 +85,7 @@ async function expectTrue(session: Session): Promise<void> {
 
 test('whatever a person does, one thing after another or all at once, the screen shows what the link makes', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(deed, fc.boolean()), { maxLength: 25 }), fc.nat({ max: 40 }), async (deeds, lossEvery) => {
+    fc.property(fc.array(fc.tuple(deed, fc.boolean()), { maxLength: 25 }), fc.nat({ max: 40 }), async (deeds, lossEvery) => {
       let answers = 0;
       const pool = testPool(undefined, (_id, output) => {
         answers += 1;
@@ -117,7 +117,7 @@ function inconsistencyOf(session: Session) {
 
 test('no listener, and no code that runs just after one, sees a run half changed', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(deed, fc.boolean()), { maxLength: 25, size: 'max' }), async (deeds) => {
+    fc.property(fc.array(fc.tuple(deed, fc.boolean()), { maxLength: 25, size: 'max' }), async (deeds) => {
       const testSession = await openTestSession({ pool: testPool() });
       const { session } = testSession;
       const faults = new Set();
@@ -152,7 +152,7 @@ test('running to a frame ends when a pending open has already passed it', async 
 
 test('undoing everything comes back to the beginning, redoing everything to the end', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(command, fc.nat({ max: 60 })), { minLength: 1, maxLength: 8 }), async (acts) => {
+    fc.property(fc.array(fc.tuple(command, fc.nat({ max: 60 })), { minLength: 1, maxLength: 8 }), async (acts) => {
       const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
       const hashes = [session.frame(60).hash];
       for (const [what, back] of acts) {

@@ -1,5 +1,5 @@
 /** What holds for any commands and any seed. */
-import { type Arbitrary, array, assert as check, constantFrom, integer, oneof, property, record, subarray } from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { MessageType } from '#raft';
 import { sampleSize } from '#testkit/sample';
@@ -16,73 +16,85 @@ interface Step {
 }
 
 const MACHINES = 5;
-const node = integer({ min: 1, max: MACHINES });
-const message = integer({ min: 1, max: 400 });
-const flag = constantFrom(true, false);
-const key = constantFrom('x', 'y');
-const value = constantFrom('1', '2', '3');
-const op = oneof(
-  record({ type: constantFrom('put' as const), key, value }),
-  record({ type: constantFrom('get' as const, 'delete' as const), key }),
+const node = fc.integer({ min: 1, max: MACHINES });
+const message = fc.integer({ min: 1, max: 400 });
+const flag = fc.constantFrom(true, false);
+const key = fc.constantFrom('x', 'y');
+const value = fc.constantFrom('1', '2', '3');
+const op = fc.oneof(
+  fc.record({ type: fc.constantFrom('put' as const), key, value }),
+  fc.record({ type: fc.constantFrom('get' as const, 'delete' as const), key }),
 );
 
 const types = subarray<MessageType>(['MsgApp', 'MsgAppResp', 'MsgVoteResp', 'MsgHeartbeat'], { maxLength: 2 });
 
-const command: Arbitrary<Command> = oneof(
-  { arbitrary: record({ type: constantFrom('request' as const), node, op }), weight: 3 },
-  record({ type: constantFrom('campaign' as const, 'restart' as const, 'pause' as const, 'resume' as const, 'snapshot' as const), node }),
-  record({
-    type: constantFrom('crash' as const),
+const command: fc.Arbitrary<Command> = fc.oneof(
+  { arbitrary: fc.record({ type: fc.constantFrom('request' as const), node, op }), weight: 3 },
+  fc.record({
+    type: fc.constantFrom('campaign' as const, 'restart' as const, 'pause' as const, 'resume' as const, 'snapshot' as const),
     node,
-    survive: record({ keep: integer({ min: 0, max: 6 }), tornBytes: integer({ min: 0, max: 64 }) }),
   }),
-  record({ type: constantFrom('restart' as const), node }),
-  record({ type: constantFrom('transfer-leader' as const), node, to: node }),
-  record({ type: constantFrom('flush-latency' as const), node, micros: integer({ min: 0, max: 60_000 }) }),
-  record({ type: constantFrom('tick-period' as const), node, perMille: constantFrom(500, 800, 1_000, 2_000) }),
-  record({ type: constantFrom('cut' as const, 'heal' as const), from: node, to: node, both: flag }),
-  record({ type: constantFrom('filter' as const), from: node, to: node, both: flag, drop: types, hold: types }),
-  record({ type: constantFrom('link' as const), from: node, to: node, both: flag, loss: integer({ min: 0, max: 400 }), hold: flag }),
-  array(node, { maxLength: 3 }).map(
-    (side): Command => ({ type: 'partition', groups: [side, [1, 2, 3, 4, 5].filter((id) => !side.includes(id))] }),
-  ),
+  fc.record({
+    type: fc.constantFrom('crash' as const),
+    node,
+    survive: fc.record({ keep: fc.integer({ min: 0, max: 6 }), tornBytes: fc.integer({ min: 0, max: 64 }) }),
+  }),
+  fc.record({ type: fc.constantFrom('restart' as const), node }),
+  fc.record({ type: fc.constantFrom('transfer-leader' as const), node, to: node }),
+  fc.record({ type: fc.constantFrom('flush-latency' as const), node, micros: fc.integer({ min: 0, max: 60_000 }) }),
+  fc.record({ type: fc.constantFrom('tick-period' as const), node, perMille: fc.constantFrom(500, 800, 1_000, 2_000) }),
+  fc.record({ type: fc.constantFrom('cut' as const, 'heal' as const), from: node, to: node, both: flag }),
+  fc.record({ type: fc.constantFrom('filter' as const), from: node, to: node, both: flag, drop: types, hold: types }),
+  fc.record({
+    type: fc.constantFrom('link' as const),
+    from: node,
+    to: node,
+    both: flag,
+    loss: fc.integer({ min: 0, max: 400 }),
+    hold: flag,
+  }),
+  fc
+    .array(node, { maxLength: 3 })
+    .map((side): Command => ({ type: 'partition', groups: [side, [1, 2, 3, 4, 5].filter((id) => !side.includes(id))] })),
   constantFrom<Command>({ type: 'heal-all' }),
-  record({
-    type: constantFrom('drop' as const, 'hold' as const, 'release' as const, 'deliver' as const, 'duplicate' as const),
+  fc.record({
+    type: fc.constantFrom('drop' as const, 'hold' as const, 'release' as const, 'deliver' as const, 'duplicate' as const),
     message,
   }),
-  record({ type: constantFrom('delay' as const), message, micros: integer({ min: 0, max: 400_000 }) }),
-  record({
-    type: constantFrom('conf-change' as const),
+  fc.record({ type: fc.constantFrom('delay' as const), message, micros: fc.integer({ min: 0, max: 400_000 }) }),
+  fc.record({
+    type: fc.constantFrom('conf-change' as const),
     node,
-    changes: array(
-      record({
-        type: constantFrom('ConfChangeAddNode' as const, 'ConfChangeRemoveNode' as const, 'ConfChangeAddLearnerNode' as const),
-        nodeId: integer({ min: 1, max: MACHINES + 1 }),
+    changes: fc.array(
+      fc.record({
+        type: fc.constantFrom('ConfChangeAddNode' as const, 'ConfChangeRemoveNode' as const, 'ConfChangeAddLearnerNode' as const),
+        nodeId: fc.integer({ min: 1, max: MACHINES + 1 }),
       }),
       { minLength: 1, maxLength: 2 },
     ),
-    transition: constantFrom('ConfChangeTransitionAuto' as const),
-    v1: constantFrom(false),
+    transition: fc.constantFrom('ConfChangeTransitionAuto' as const),
+    v1: fc.constantFrom(false),
   }),
 );
 
-const steps = array(record({ wait: integer({ min: 0, max: 60 }), command }), { maxLength: 25 });
+const steps = fc.array(fc.record({ wait: fc.integer({ min: 0, max: 60 }), command }), { maxLength: 25 });
 
-const setups: Arbitrary<ClusterSetup> = record({
-  voters: integer({ min: 3, max: MACHINES }),
-  preVote: flag,
-  checkQuorum: flag,
-  asyncStorageWrites: flag,
-  reorder: flag,
-  snapshotEvery: constantFrom(0, 3),
-  maxInflightMsgs: constantFrom(1, 8),
-  loss: constantFrom(0, 0, 30),
-  duplicate: constantFrom(0, 0, 100),
-  flushLatency: constantFrom(0, 1_500, 20_000),
-}).map((drawn) => ({ ...DEFAULT_SETUP, ...drawn }));
+const setups: fc.Arbitrary<ClusterSetup> = fc
+  .record({
+    voters: fc.integer({ min: 3, max: MACHINES }),
+    preVote: flag,
+    checkQuorum: flag,
+    asyncStorageWrites: flag,
+    reorder: flag,
+    snapshotEvery: fc.constantFrom(0, 3),
+    maxInflightMsgs: fc.constantFrom(1, 8),
+    loss: fc.constantFrom(0, 0, 30),
+    duplicate: fc.constantFrom(0, 0, 100),
+    flushLatency: fc.constantFrom(0, 1_500, 20_000),
+  })
+  .map((drawn) => ({ ...DEFAULT_SETUP, ...drawn }));
 
-const seeds = integer({ min: 0, max: 0xffff_ffff });
+const seeds = fc.integer({ min: 0, max: 0xffff_ffff });
 
 /** Plays the steps, and a while longer. */
 function play(setup: ClusterSetup, seed: number, list: readonly Step[]): LocalRun {
@@ -96,9 +108,9 @@ function play(setup: ClusterSetup, seed: number, list: readonly Step[]): LocalRu
   return run;
 }
 
-test('whatever is done to a cluster, the properties of Raft hold and no machine stops itself', () => {
-  check(
-    property(setups, seeds, steps, (setup, seed, list) => {
+test('whatever is done to a cluster, the properties of Raft hold and no machine stops itself', async () => {
+  await fc.assert(
+    fc.property(setups, seeds, steps, (setup, seed, list) => {
       const { head } = play(setup, seed, list);
       expect(head.violations).toEqual([]);
       expect(head.nodes.map((view) => view.failure)).toEqual(head.nodes.map(() => undefined));
@@ -107,23 +119,25 @@ test('whatever is done to a cluster, the properties of Raft hold and no machine 
   );
 }, 120_000);
 
-const diskCommand: Arbitrary<Command> = oneof(
-  record({ type: constantFrom('fail-flush' as const, 'lose-disk' as const, 'restart' as const, 'restart' as const), node }),
-  record({ type: constantFrom('disk-capacity' as const), node, bytes: constantFrom(0, 6_000, 20_000, 1_000_000) }),
-  record({
-    type: constantFrom('damage' as const),
+const diskCommand: fc.Arbitrary<Command> = fc.oneof(
+  fc.record({ type: fc.constantFrom('fail-flush' as const, 'lose-disk' as const, 'restart' as const, 'restart' as const), node }),
+  fc.record({ type: fc.constantFrom('disk-capacity' as const), node, bytes: fc.constantFrom(0, 6_000, 20_000, 1_000_000) }),
+  fc.record({
+    type: fc.constantFrom('damage' as const),
     node,
-    where: constantFrom('tail' as const, 'middle' as const, 'header' as const, 'length' as const, 'snapshot' as const),
-    bit: integer({ min: 0, max: 2_000 }),
+    where: fc.constantFrom('tail' as const, 'middle' as const, 'header' as const, 'length' as const, 'snapshot' as const),
+    bit: fc.integer({ min: 0, max: 2_000 }),
   }),
-  record({ type: constantFrom('mute-feedback' as const), node, on: flag }),
+  fc.record({ type: fc.constantFrom('mute-feedback' as const), node, on: flag }),
 );
 
-const diskSteps = array(record({ wait: integer({ min: 0, max: 60 }), command: oneof(command, diskCommand) }), { maxLength: 30 });
+const diskSteps = fc.array(fc.record({ wait: fc.integer({ min: 0, max: 60 }), command: fc.oneof(command, diskCommand) }), {
+  maxLength: 30,
+});
 
-test('whatever happens to disks within the model, no property breaks, and a machine stops only because of its disk', () => {
-  check(
-    property(setups, seeds, diskSteps, (setup, seed, list) => {
+test('whatever happens to disks within the model, no property breaks, and a machine stops only because of its disk', async () => {
+  await fc.assert(
+    fc.property(setups, seeds, diskSteps, (setup, seed, list) => {
       const { head } = play({ ...setup, segmentBytes: 1_024 }, seed, list);
       expect(head.violations).toEqual([]);
       const codes = head.nodes.map((view) => view.failure?.code);
@@ -133,9 +147,9 @@ test('whatever happens to disks within the model, no property breaks, and a mach
   );
 }, 120_000);
 
-test('the same commands and the same seed give the same hashes', () => {
-  check(
-    property(setups, seeds, steps, (setup, seed, list) => {
+test('the same commands and the same seed give the same hashes', async () => {
+  await fc.assert(
+    fc.property(setups, seeds, steps, (setup, seed, list) => {
       const hashes = play(setup, seed, list).frames.map((frame) => frame.hash);
       expect(play(setup, seed, list).frames.map((frame) => frame.hash)).toEqual(hashes);
     }),
@@ -194,9 +208,9 @@ function playByArrivals(setup: ClusterSetup, seed: number, list: readonly Step[]
   return run;
 }
 
-test('ticks that are given only when they matter come to the same as ticks one by one', () => {
-  check(
-    property(setups, seeds, steps, (setup, seed, list) => {
+test('ticks that are given only when they matter come to the same as ticks one by one', async () => {
+  await fc.assert(
+    fc.property(setups, seeds, steps, (setup, seed, list) => {
       const slow = { ...setup, electionTick: 15, heartbeatTick: 5, tick: 10_000 };
       const inOrder = list.toSorted((a, b) => a.wait - b.wait);
       const [lazy, eager] = [false, true].map((eagerTicks) => happenings(playByArrivals(slow, seed, inOrder, eagerTicks), 690_000));

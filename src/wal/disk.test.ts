@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wholeFile } from './content.ts';
 import { Disk } from './disk.ts';
@@ -156,8 +156,8 @@ const operation = fc.record({
   fill: fc.integer({ min: 1, max: 255 }),
 });
 
-test('the store that follows the deltas holds the durable level, and a crash leaves just that', () => {
-  fc.assert(
+test('the store that follows the deltas holds the durable level, and a crash leaves just that', async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 40 }), (operations) => {
       const disk = new Disk();
       let stored = EMPTY_IMAGE;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ConfChangeSingle, ConfChangeTransition, ConfChangeType } from '../types.ts';
 import { decodeConfChange, encodeConfChange, LEAVE_JOINT } from './confchange-codec.ts';
@@ -13,16 +13,16 @@ const single: fc.Arbitrary<ConfChangeSingle> = fc.record({ type: fc.constantFrom
 const context = fc.option(fc.uint8Array({ maxLength: 5 }), { nil: undefined });
 const changeV2 = fc.record({ transition: fc.constantFrom(...transitions), changes: fc.array(single, { maxLength: 4 }), context });
 
-test('a change is read as it was written', () => {
-  fc.assert(
+test('a change is read as it was written', async () => {
+  await fc.assert(
     fc.property(changeV2, (change) => {
       expect(decodeConfChange(encodeConfChange(change, false))).toEqual(change);
     }),
   );
 });
 
-test('a legacy change is read as a change of one operation', () => {
-  fc.assert(
+test('a legacy change is read as a change of one operation', async () => {
+  await fc.assert(
     fc.property(single, context, (one, extra) => {
       const change = { transition: 'ConfChangeTransitionAuto' as const, changes: [one], context: extra };
       expect(decodeConfChange(encodeConfChange(change, true))).toEqual(change);
@@ -42,8 +42,8 @@ test('an entry without data asks to leave the joint configuration', () => {
   expect(decodeConfChange({ type: 'EntryConfChangeV2', data: undefined })).toEqual(LEAVE_JOINT);
 });
 
-test('no bytes make the reader fail', () => {
-  fc.assert(
+test('no bytes make the reader fail', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 12 }), (data) => {
       const change = decodeConfChange({ type: 'EntryConfChangeV2', data });
       if (change !== undefined) expect(transitions).toContain(change.transition);

@@ -1,5 +1,5 @@
 /** Also covers the behaviour of etcd's TestConfChangeQuick, TestRestore, TestConfState_Equivalent, TestLeaveJoint. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_CONF_STATE } from '../log/storage.ts';
 import type { ConfChangeSingle, ConfState } from '../types.ts';
@@ -26,8 +26,8 @@ function applied(config: ConfState, list: readonly ConfChangeSingle[]): ConfStat
   }, config);
 }
 
-test('changes one by one lead where entering and leaving a joint configuration with all of them leads', () => {
-  fc.assert(
+test('changes one by one lead where entering and leaving a joint configuration with all of them leads', async () => {
+  await fc.assert(
     fc.property(changes, (list) => {
       const joint = enterJoint(founding, false, list);
       if (!joint.ok) return;
@@ -43,8 +43,8 @@ test('changes one by one lead where entering and leaving a joint configuration w
   );
 });
 
-test('every configuration is restored as it was', () => {
-  fc.assert(
+test('every configuration is restored as it was', async () => {
+  await fc.assert(
     fc.property(configs, (config) => {
       expect(restoreConfig(config)).toEqual({ ok: true, config, created: membersOf(config) });
     }),

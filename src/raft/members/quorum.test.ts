@@ -1,5 +1,5 @@
 /** Also covers the behaviour of etcd's TestQuick. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RULES } from '../rules.ts';
 import { NO_LIMIT } from '../types.ts';
@@ -18,16 +18,16 @@ function naive(matches: readonly number[]): number {
   return Math.max(0, ...matches.filter(reached));
 }
 
-test('the committed index is the highest that more than half have reached', () => {
-  fc.assert(
+test('the committed index is the highest that more than half have reached', async () => {
+  await fc.assert(
     fc.property(indexes, (matches) => {
       expect(majorityIndex([...matches], RULES)).toBe(naive(matches));
     }),
   );
 });
 
-test('a joint quorum commits what both majorities have', () => {
-  fc.assert(
+test('a joint quorum commits what both majorities have', async () => {
+  await fc.assert(
     fc.property(indexes, indexes, (a, b) => {
       const joint = jointIndex([...a], [...b], RULES);
       expect(joint).toBe(Math.min(naive(a), naive(b)));
@@ -36,8 +36,8 @@ test('a joint quorum commits what both majorities have', () => {
   );
 });
 
-test('joint with itself or with nobody, a quorum is itself', () => {
-  fc.assert(
+test('joint with itself or with nobody, a quorum is itself', async () => {
+  await fc.assert(
     fc.property(indexes, (a) => {
       expect(jointIndex([...a], [...a], RULES)).toBe(majorityIndex([...a], RULES));
       expect(jointIndex([...a], [], RULES)).toBe(majorityIndex([...a], RULES));
@@ -45,8 +45,8 @@ test('joint with itself or with nobody, a quorum is itself', () => {
   );
 });
 
-test('a vote is decided exactly when the missing answers cannot change it', () => {
-  fc.assert(
+test('a vote is decided exactly when the missing answers cannot change it', async () => {
+  await fc.assert(
     fc.property(ballots, (ballot) => {
       const missing = ballot.voters - ballot.granted - ballot.rejected;
       const wins = (granted: number) => ballot.voters === 0 || granted * 2 > ballot.voters;

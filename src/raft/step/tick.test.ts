@@ -1,5 +1,5 @@
 /** Also covers the behaviour of etcd's TestFollowerStartElection, TestCandidateStartNewElection, TestNodeTick, TestPastElectionTimeout. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Options } from '../cluster.testkit.ts';
 import { cluster, TestNode } from '../cluster.testkit.ts';
@@ -75,7 +75,7 @@ function observed(node: TestNode): number {
   return 0;
 }
 
-test('a node says exactly how many ticks are quiet', () => {
+test('a node says exactly how many ticks are quiet', async () => {
   const options = fc.record({
     checkQuorum: fc.boolean(),
     preVote: fc.boolean(),
@@ -88,7 +88,7 @@ test('a node says exactly how many ticks are quiet', () => {
     transfers: fc.boolean(),
     ticks: fc.nat(25),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(setup, (given: { options: Options; voters: number; leads: boolean; transfers: boolean; ticks: number }) => {
       const node = new TestNode(1, { voters: [1, 2, 3].slice(0, given.voters), options: given.options });
       if (given.leads) node.lead();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fileProblemText } from '#view/export';
 import { EN } from '#view/text';
@@ -97,7 +97,7 @@ const VALID_LINES = [
 ];
 const STRAY_WORDS = ['the', 'node', 'all', 'and', 'not', 'to', ',', '=', ':', '"', '0', '7', 'boss', 'old', '(', '$1', 'constructor'];
 
-test('every damaged line gets advice, and the file is valid once that advice is followed', () => {
+test('every damaged line gets advice, and the file is valid once that advice is followed', async () => {
   let refused = 0;
   const damage = fc.tuple(fc.nat(), fc.nat(4), fc.constantFrom(...STRAY_WORDS));
   const damaged = fc.tuple(fc.constantFrom(...VALID_LINES), fc.array(damage, { minLength: 1, maxLength: 3 })).map(([line, edits]) => {
@@ -116,7 +116,7 @@ test('every damaged line gets advice, and the file is valid once that advice is 
       for (const lines of [advice.lines, advice.otherLines ?? advice.lines]) expect(problemsOf(fileWith(lines.join('; ')))).toEqual([]);
     }
   });
-  fc.assert(property, { seed: Number(process.env.FLOTILLA_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 400) });
+  await fc.assert(property, { seed: Number(process.env.FLOTILLA_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 400) });
   expect(refused).toBeGreaterThan(300);
 }, 600_000);
 

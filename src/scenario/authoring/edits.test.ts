@@ -1,6 +1,6 @@
 /** Edits by mouse change the text as the author expects, and never the run or the answers. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampleOf, sampleSize } from '#testkit/sample';
 import { COURSE } from '../course/library.ts';
@@ -119,7 +119,7 @@ test('a question moves with its answer, and every scene keeps its step and its v
   expect(scenes(source)).toEqual([...others, calm]);
 });
 
-test('any text that an author types comes back as it was typed', () => {
+test('any text that an author types comes back as it was typed', async () => {
   const unit = fc.constantFrom(...'a "\\#:|\'“”‘’：＃1-'.split(''), 'if ', '节点', '\n', '\u202e');
   const text = fc.string({ unit, maxLength: 8 }).filter((each) => plainOf(each, ' ').trim() !== '');
   const base = add(EMPTY, at(5), freeQuestion('q'));
@@ -138,10 +138,10 @@ test('any text that an author types comes back as it was typed', () => {
     );
     expect([outline(source).title, cardsOf(outline(source))]).toMatchObject([b, [cardWith(a, b)]]);
   });
-  fc.assert(property, { numRuns: sampleSize(300, 100) });
+  await fc.assert(property, { numRuns: sampleSize(300, 100) });
 });
 
-test('no sequence of edits changes the run or the answer to a question', () => {
+test('no sequence of edits changes the run or the answer to a question', async () => {
   const change = fc.tuple(fc.constantFrom('scene', 'ask', 'up', 'down', 'remove'), fc.nat(150));
   const { scenario } = runOf(HAND_WRITTEN);
   const answersOf = (source: string) => questionsOf(runOf(source)).map(({ text, frame, choices }) => [text, { frame, choices }] as const);
@@ -161,7 +161,7 @@ test('no sequence of edits changes the run or the answer to a question', () => {
       if (kind !== 'remove') expect(after.length).toBe(before.size + (kind === 'ask' && count > 0 ? 1 : 0));
     }
   });
-  fc.assert(property, { numRuns: sampleSize(30, 10) });
+  await fc.assert(property, { numRuns: sampleSize(30, 10) });
 });
 
 describe('a copy of a built-in file', () => {

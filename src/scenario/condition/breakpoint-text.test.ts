@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DEFAULT_SETUP } from '#sim';
 import { BOOKMARK_LENGTH } from '../bookmark.ts';
@@ -37,8 +37,8 @@ const breakpoint: fc.Arbitrary<Breakpoint> = fc.oneof(
     .map((condition) => ({ type: 'when' as const, condition })),
 );
 
-test('a breakpoint that was written reads as itself', () => {
-  fc.assert(
+test('a breakpoint that was written reads as itself', async () => {
+  await fc.assert(
     fc.property(breakpoint, fc.boolean(), fc.boolean(), (made, on, once) => {
       expect(readBreakpoint(writeBreakpoint(made))).toEqual(made);
       expect(readSet(writeSet({ breakpoint: made, on, once }))).toEqual({ breakpoint: made, on, once });
@@ -76,7 +76,7 @@ test('a link carries breakpoints and bookmarks, and they come back as they were'
     selector: ({ frame }) => frame,
   });
   await fc.assert(
-    fc.asyncProperty(sets, bookmarks, async (breakpoints, marks) => {
+    fc.property(sets, bookmarks, async (breakpoints, marks) => {
       const made = { scenario, step: 12, breakpoints, bookmarks: marks };
       const link = await encodeLink(made, presets);
       expect(await decodeLink(link, presets)).toEqual({ ok: true, value: made });

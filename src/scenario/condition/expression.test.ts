@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { roleOf } from '#sim';
@@ -83,7 +83,7 @@ describe('what is wrong with a condition is told with its place', () => {
   });
 });
 
-test('whatever is written, it is a condition of this frame or one problem with a place in the text', () => {
+test('whatever is written, it is a condition of this frame or one problem with a place in the text', async () => {
   const pieces = fc.constantFrom(
     'nodes',
     '[',
@@ -109,7 +109,7 @@ test('whatever is written, it is a condition of this frame or one problem with a
     fc.string({ maxLength: 60 }),
     fc.array(pieces, { maxLength: 20 }).map((list) => list.join(' ')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       const condition = readExpression(text);
       if (condition.ok) expect(typeof condition.holds(calm)).toBe('boolean');
@@ -122,8 +122,8 @@ test('whatever is written, it is a condition of this frame or one problem with a
   );
 });
 
-test('arithmetic is the arithmetic of whole numbers', () => {
-  fc.assert(
+test('arithmetic is the arithmetic of whole numbers', async () => {
+  await fc.assert(
     fc.property(fc.nat(99), fc.nat(99), fc.nat(99), (a, b, c) => {
       expect(holds(`${a} + ${b} * ${c} - ${b} == ${a + b * c - b}`)).toBe(true);
       expect(holds(`${a} < ${b} or ${b} <= ${a}`)).toBe(true);

@@ -1,7 +1,7 @@
 /** Seeded fuzzing of scenario files: mutations of every file that the product ships. FUZZ_RUNS and FUZZ_SEED make a longer or another run. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
 import { fileProblemText } from '#view/export';
@@ -31,7 +31,7 @@ const replacement = fc.oneof(
 const position = fc.noBias(fc.nat());
 const file = fc.noBias(fc.nat(FILES.length - 1)).map((index) => FILES[index] ?? []);
 
-test('any text is read, or refused with a position and a sentence', () => {
+test('any text is read, or refused with a position and a sentence', async () => {
   const edits = fc.array(fc.tuple(position, replacement, fc.boolean()), { minLength: 1, maxLength: 6 });
   const property = fc.property(file, edits, (words, changes) => {
     const text = changes.reduce((all, [at, added, replaces]) => all.toSpliced(at % all.length, Number(replaces), added), words).join('');
@@ -43,13 +43,13 @@ test('any text is read, or refused with a position and a sentence', () => {
       expect(fileProblemText(EN, problem)).toMatch(/^(?!.*(?:undefined|NaN|\[object)).+/s);
     }
   });
-  fc.assert(property, { seed: SEED, numRuns: RUNS });
+  await fc.assert(property, { seed: SEED, numRuns: RUNS });
 }, 600_000);
 
 test('a file with other numbers is refused or starts to play, without an exception', async () => {
   let played = 0;
   const edits = fc.array(fc.tuple(position, fc.constantFrom(...NUMBERS.slice(0, 5))), { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(file, edits, async (words, changes) => {
+  const property = fc.property(file, edits, async (words, changes) => {
     const places = words.flatMap((word, at) => (/^\d/.test(word) ? [at] : []));
     const changed = [...words];
     for (const [at, number] of changes) {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
@@ -297,7 +297,7 @@ test('comments, blank lines, tabs, dashes and line ends of any system are nothin
   expect(runScenarioFile(read(`${dressed}- put y = "# 1" at 2`)).scenario).toEqual(one);
 });
 
-test('whatever the file, it is read, or has problems inside the text, and nothing is thrown', () => {
+test('whatever the file, it is read, or has problems inside the text, and nothing is thrown', async () => {
   const pieces = [
     'scenario',
     'seed',
@@ -335,7 +335,7 @@ test('whatever the file, it is read, or has problems inside the text, and nothin
     fc.array(words, { maxLength: 40 }).map((list) => list.join(' ')),
     fc.array(words, { maxLength: 20 }).map((list) => `scenario: x\nsteps:\n  ${list.join(' ')}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       const lines = text.split(/\r\n|\r|\n/);
       for (const { line, column } of problemsOf(text)) {
@@ -348,10 +348,10 @@ test('whatever the file, it is read, or has problems inside the text, and nothin
   );
 });
 
-test('a file with a piece cut out, doubled or put in is read, or has problems, and changes nothing for everybody', () => {
+test('a file with a piece cut out, doubled or put in is read, or has problems, and changes nothing for everybody', async () => {
   const whole = printScenarioFile({ scenario: presetScenario('lost-disk', undefined) as Scenario });
   const pieces = fc.constantFrom('', '__proto__', '\u0000', '\u202e', '"', ':', '\n', '  ', '#', '<img src=x>', '999999999999999999', '}{');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length), fc.nat(20), pieces, fc.boolean(), (at, length, put, twice) => {
       const rest = whole.slice(twice ? Math.max(0, at - length) : at + length);
       expect(typeof readScenarioFile(whole.slice(0, at) + put + rest).ok).toBe('boolean');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readScenarioFile } from './read.ts';
 import { runScenarioFile } from './run.ts';
@@ -49,12 +49,12 @@ function run(text) {
 const runSteps = (...steps) => run(`scenario: s\ncluster:\n  voters: 3\nsteps:\n${steps.map((step) => `  ${step}\n`).join('')}`);
 const outcomes = ({ expectations }) => expectations.map(({ ok }) => ok);
 
-test('a file gives the same run and scenes in any combination of the ways in which people type it', () => {
+test('a file gives the same run and scenes in any combination of the ways in which people type it', async () => {
   const summary = (played) => [played.frames.at(-1).hash, played.beats, outcomes(played)];
   const plain = run(FILE);
   expect(outcomes(plain)).toEqual([true, true, true]);
   expect(plain.beats[0].note).toBe('Node #1 leads (or not): ask 👩‍🏫.');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(Object.keys(CHANGES)), (names) => {
       expect(summary(run(names.reduce((text, name) => CHANGES[name](text), FILE)))).toEqual(summary(plain));
     }),
@@ -86,9 +86,9 @@ test.each([
   expect(tidyLine(line)).toBe(tidied);
 });
 
-test('any mix of words and signs is read or refused, and keeps its columns', () => {
+test('any mix of words and signs is read or refused, and keeps its columns', async () => {
   const pieces = [...FILE.split(/\b/), ...'“”‘’\'"\\#：＝（）３\n\t\u200d'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 40, size: 'max' }), (parts) => {
       const text = parts.join('');
       for (const line of text.split('\n')) if (!line.includes('#')) expect(tidyLine(line)).toHaveLength(line.length);

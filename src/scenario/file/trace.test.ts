@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { framesOfActs } from '../frames-of-acts.ts';
 import { presetScenario } from '../presets/library.ts';
@@ -78,9 +78,9 @@ test.each([
   expect(readTrace(text)).toMatchObject({ ok: false, problem: { code } });
 });
 
-test('whatever is cut out of a trace or put into it, nothing is thrown', () => {
+test('whatever is cut out of a trace or put into it, nothing is thrown', async () => {
   const short = whole.slice(0, 2_000);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(short.length), fc.nat(30), fc.string({ maxLength: 10 }), (at, cut, put) => {
       expect(typeof readTrace(whole.slice(0, at) + put + whole.slice(at + cut)).ok).toBe('boolean');
     }),

@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
@@ -40,7 +40,7 @@ const bookmark = fc
 test('a link carries them with their notes, and they come back as they were', async () => {
   const marks = fc.uniqueArray(bookmark, { minLength: 1, maxLength: 8, selector: ({ frame }) => frame });
   await fc.assert(
-    fc.asyncProperty(marks, async (bookmarks) => {
+    fc.property(marks, async (bookmarks) => {
       const link = await encodeLink({ scenario, step: 12, bookmarks }, presetScenario);
       expect(decodeLink(link, presetScenario)).toEqual({ ok: true, value: { scenario, step: 12, bookmarks } });
       expect(link.includes('beats=')).toBe(bookmarks.some(({ note }) => note !== undefined));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#sim';
 import { DEFAULT_SETUP, LIMITS } from '#sim';
@@ -83,7 +83,7 @@ test('decoding what was encoded gives the same scenario', async () => {
     acts: fc.array(act, { maxLength: 20 }).map((acts) => acts.sort((a, b) => a.after - b.after)),
   });
   await fc.assert(
-    fc.asyncProperty(scenarios, async (scenario) => {
+    fc.property(scenarios, async (scenario) => {
       const link = await encodeLink({ scenario, step: 5 }, presets);
       expect(await decodeLink(link, presets)).toEqual({ ok: true, value: { scenario, step: 5 } });
     }),

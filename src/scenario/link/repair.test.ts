@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '../index.ts';
 import { encodeLink, FRAGMENT_LIMIT, type LinkContent } from './codec.ts';
@@ -58,12 +58,12 @@ function changed(link: string, change: typeof changes extends fc.Arbitrary<infer
   return new URL(`https://flotilla.example/#${body}${change.ending}`).hash;
 }
 
-test('a link that was changed in any combination of ways opens the same run at the same step, with all that it carries', () => {
+test('a link that was changed in any combination of ways opens the same run at the same step, with all that it carries', async () => {
   const property = fc.property(fc.constantFrom(...LINKS), changes, (link, change) => {
     expect(decodeLink(changed(link, change), presetScenario)).toEqual(OPENED.get(link));
   });
   expect([...OPENED.values()].every(({ ok }) => ok)).toBe(true);
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 test.each([
@@ -84,7 +84,7 @@ test.each([
 test('the links that Flotilla writes are not changed, whatever their bookmarks are called', async () => {
   expect(LINKS.map(repairFragment)).toEqual(LINKS);
   const names = fc.array(fc.constantFrom(...'a .)?&=%+#>;北', 'amp;', '%20', '%0A', '%3E'), { minLength: 1, maxLength: 8 });
-  const property = fc.asyncProperty(names, async (letters) => {
+  const property = fc.property(names, async (letters) => {
     const link = await encodeLink({ scenario: preset, step: 1, bookmarks: [{ frame: 1, name: letters.join('') }] }, presetScenario);
     expect(repairFragment(link)).toBe(link);
   });

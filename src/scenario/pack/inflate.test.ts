@@ -1,6 +1,6 @@
 /** Against zlib, which packs in every way that the format has; and bombs, of which no engine makes more than the cap. */
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { INFLATED_LIMIT } from './deflate.ts';
 import { inflateRaw } from './inflate.ts';
@@ -25,8 +25,8 @@ const anyBytes = fc.oneof(
     .map((parts) => Uint8Array.from(parts.flatMap(([part, times]) => Array.from({ length: times }, () => [...part]).flat()))),
 );
 
-test.each(WAYS)('what zlib packs with %j comes back', (way) => {
-  fc.assert(
+test.each(WAYS)('what zlib packs with %j comes back', async (way) => {
+  await fc.assert(
     fc.property(anyBytes, (bytes) => {
       const inflated = inflateRaw(deflateRawSync(bytes, way), MEBI);
       expect(inflated.ok && Buffer.from(inflated.bytes).equals(Buffer.from(bytes))).toBe(true);
@@ -35,11 +35,11 @@ test.each(WAYS)('what zlib packs with %j comes back', (way) => {
   );
 });
 
-test('what is damaged is refused exactly where zlib refuses it', () => {
+test('what is damaged is refused exactly where zlib refuses it', async () => {
   const packed = fc.tuple(anyBytes, fc.constantFrom(...WAYS)).map(([bytes, way]) => deflateRawSync(bytes, way));
   const damage = fc.array(fc.tuple(fc.nat(200), fc.nat(255)), { minLength: 1, maxLength: 3 });
   let refused = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(packed, damage, (good, changes) => {
       const bytes = Uint8Array.from(good);
       for (const [at, value] of changes) bytes[at % bytes.length] = value;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { leaderOf } from '#sim';
 import { sampleSize } from '#testkit/sample';
@@ -37,8 +37,8 @@ const CHANGES = [
   { latency: 20_000 },
 ];
 
-test('an unchanged cluster gives the same scenario and the same hashes', () => {
-  fc.assert(
+test('an unchanged cluster gives the same scenario and the same hashes', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.constantFrom({}, { algorithm: 'paper' }, { preVote: true }), (seed, options) => {
       const run = randomRun(seed, options);
       const result = transfer(run, {});
@@ -51,9 +51,9 @@ test('an unchanged cluster gives the same scenario and the same hashes', () => {
   );
 });
 
-test('on a changed cluster, each command is repeated on the same kind of message and link, or listed', () => {
+test('on a changed cluster, each command is repeated on the same kind of message and link, or listed', async () => {
   const seen = { repeated: 0, listed: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.constantFrom(...CHANGES), (seed, change) => {
       const run = randomRun(seed);
       const result = transfer(run, change);
@@ -74,8 +74,8 @@ test('on a changed cluster, each command is repeated on the same kind of message
   expect(Math.min(seen.repeated, seen.listed)).toBeGreaterThan(10);
 });
 
-test('the result is an ordinary scenario: its link replays to the same frames', () => {
-  fc.assert(
+test('the result is an ordinary scenario: its link replays to the same frames', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.constantFrom(...CHANGES), (seed, change) => {
       const { scenario, frames } = transfer(randomRun(seed), change);
       const linked = fromCompact(JSON.parse(JSON.stringify(toCompact(scenario))));
@@ -85,8 +85,8 @@ test('the result is an ordinary scenario: its link replays to the same frames', 
   );
 });
 
-test('corresponding frames exist and never go backwards', () => {
-  fc.assert(
+test('corresponding frames exist and never go backwards', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.constantFrom(...CHANGES), (seed, change) => {
       const run = randomRun(seed);
       const result = transfer(run, change);

@@ -1,4 +1,4 @@
-import { array, assert as check, constantFrom, integer, property, record } from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Due, EventQueue, LANE, type QueueItem } from './event-queue.ts';
 
@@ -17,10 +17,12 @@ function drain(queue: EventQueue): QueueItem[] {
   return items;
 }
 
-test('events come by time, then by lane, then in the order of planning; timers by node', () => {
-  const planned = array(record({ time: integer({ min: 0, max: 5 }), node: integer({ min: 1, max: 3 }), due: constantFrom(...dues) }));
-  check(
-    property(planned, (list) => {
+test('events come by time, then by lane, then in the order of planning; timers by node', async () => {
+  const planned = fc.array(
+    fc.record({ time: fc.integer({ min: 0, max: 5 }), node: fc.integer({ min: 1, max: 3 }), due: fc.constantFrom(...dues) }),
+  );
+  await fc.assert(
+    fc.property(planned, (list) => {
       const queue = new EventQueue();
       for (const { time, node, due } of list) queue.push(time, node, due);
       const rank = (item: (typeof list)[number], i: number) => (item.due.type === 'timer' ? item.node : i);

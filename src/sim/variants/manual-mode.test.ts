@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
@@ -152,8 +152,8 @@ describe('random choices, faults and switches', () => {
   }
 
   let runs = null;
-  function forEachRun(check) {
-    runs ??= fc.sample(plans, sampleSize(60, 20)).map(([setup, seed, choices]) => {
+  async function forEachRun(check) {
+    runs ??= (await fc.sample(plans, { numRuns: sampleSize(60, 20) })).map(([setup, seed, choices]) => {
       const { run } = stage(setup, seed);
       for (const each of choices) {
         run.act(commandOf(each, run.head), run.head.time + each.pick * 100);

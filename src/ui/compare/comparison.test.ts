@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { branchVersus, PRESETS, runScenario } from '#scenario';
 import { leaderOf, Stops } from '#sim';
@@ -120,7 +120,7 @@ describe('each side is the run that its scenario makes alone', () => {
   }
 
   test('after any steps, commands and undos', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.nat(),
       fc.constantFrom(...CHANGES),
       fc.array(move, { minLength: 6, maxLength: 12 }),
@@ -143,7 +143,7 @@ describe('each side is the run that its scenario makes alone', () => {
   });
 
   test('and stepping stops at every key event of both, forwards and backwards', async () => {
-    const property = fc.asyncProperty(fc.nat(), fc.constantFrom(...CHANGES), async (seed, versus) => {
+    const property = fc.property(fc.nat(), fc.constantFrom(...CHANGES), async (seed, versus) => {
       const { session, comparison } = await compare(randomRun(seed, {}, 6).scenario, versus);
       await comparison.showOutcome();
       const end = numbers(comparison);

@@ -1,5 +1,5 @@
 /** For every change that Compare offers, the second run equals a scenario file that has the change and the same commands. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { completed, type PlayedRun, readScenarioFile, readVersus, runScenarioFile, secondRunInSteps } from '#scenario';
 import { leaderOf } from '#sim';
@@ -102,7 +102,7 @@ test.each<[string, Options, readonly string[]]>([
   ['a slow disk', { voters: '5', flushLatency: '150ms', firstTimeouts: '155 295 295 295 295' }, ['flushLatency 1ms']],
 ])(
   'with %s, every second run equals its file',
-  (_name, options, typedChanges) => {
+  async (_name, options, typedChanges) => {
     const property = fc.property(fc.nat(100_000), fc.noBias(STEPS), (seed, steps) => {
       const first = play(seed, options, steps);
       const offered = choicesFor(EN, { scenario: () => first.scenario, frame: (number) => first.frames[number] });
@@ -114,7 +114,7 @@ test.each<[string, Options, readonly string[]]>([
         expect(second.frames[expected.frames.length - 1].hash, versus).toBe(expected.frames.at(-1).hash);
       }
     });
-    fc.assert(property, { numRuns: sampleSize(25, 2), endOnFailure: true });
+    await fc.assert(property, { numRuns: sampleSize(25, 2), endOnFailure: true });
   },
   600_000,
 );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { branchVersus } from '#scenario';
 import { type ComparedTestSession, compare, framesShown, openCompared, scenarioOf } from './comparison.testkit.ts';
@@ -73,7 +73,7 @@ test('Undo and Redo restore both positions after any moves', async () => {
   };
   const move = fc.tuple(fc.constantFrom(...Object.values(MOVES)), fc.nat(70));
   const versus = fc.constantFrom('preVote on', 'latency 20ms', 'without 1', await branchVersus(scenarioOf(['step 35: pause 1'])));
-  const property = fc.asyncProperty(versus, fc.array(move, { minLength: 3, maxLength: 4 }), async (change, moves) => {
+  const property = fc.property(versus, fc.array(move, { minLength: 3, maxLength: 4 }), async (change, moves) => {
     const testSession = await compare(scenarioOf(STAGED), change);
     for (const [make, draw] of moves) {
       await make(testSession, draw);

@@ -1,6 +1,6 @@
 /** Happens-before is checked against vector clocks, carried along message by message as a network would carry them. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runScenario } from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
@@ -76,8 +76,8 @@ function index(frames: readonly Frame[]) {
   return extendCausality(undefined, reader(frames), frames.length - 1);
 }
 
-test('happens-before is what vector clocks say, on any run', () => {
-  fc.assert(
+test('happens-before is what vector clocks say, on any run', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), (seed) => {
       const { frames } = runScenario(randomScenario(seed), FRAMES);
       const causality = index(frames);

@@ -1,5 +1,5 @@
 /** Under a changed rule, no sentence gives a reason that the change has made false. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { harmSource, runLesson } from '#scenario';
 import { CHANGE_IDS, CHANGE_NEEDS_SNAPSHOTS, entriesOf, lastIdOf } from '#sim';
@@ -98,7 +98,7 @@ function play(options, seed, script) {
 
 const textAt = (run, number, isDetailed, text = EN) => linesOf(stepAt(run, number, isDetailed).sentences(text)).join(' ');
 
-test.each(CHANGE_IDS)('no sentence or mark under %s is false', (change) => {
+test.each(CHANGE_IDS)('no sentence or mark under %s is false', async (change) => {
   const property = fc.property(fc.nat(), fc.boolean(), SCRIPTS, (seed, hasSnapshots, script) => {
     const snapshots = CHANGE_NEEDS_SNAPSHOTS[change] ?? hasSnapshots;
     const { run, world } = play({ algorithm: 'paper', change, ...(snapshots && { snapshots }) }, seed, script);
@@ -110,11 +110,11 @@ test.each(CHANGE_IDS)('no sentence or mark under %s is false', (change) => {
       for (const [claim, holds] of CLAIMS) if (claim.test(said)) expect(holds({ frame, frames: world.frames }), said).toBe(true);
     }
   });
-  fc.assert(property, { numRuns: Number(process.env.FLOTILLA_OWN_RUNS ?? sampleSize(3, 1)) });
+  await fc.assert(property, { numRuns: Number(process.env.FLOTILLA_OWN_RUNS ?? sampleSize(3, 1)) });
 });
 
-test.each(Object.entries(FALSE_PHRASES))('without %s, Raft’s narration has the phrases that the test forbids', (_change, phrases) => {
-  const samples = fc.sample(fc.tuple(fc.nat(), SCRIPTS), 12);
+test.each(Object.entries(FALSE_PHRASES))('without %s, Raft’s narration has the phrases that the test forbids', async (_change, phrases) => {
+  const samples = await fc.sample(fc.tuple(fc.nat(), SCRIPTS), { numRuns: 12 });
   const hasPhrase = ([seed, script]) => {
     const { run, world } = play({ algorithm: 'paper', snapshots: true }, seed, script);
     return world.frames.some(({ number }) => phrases.test(textAt(run, number, true)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { presetSource, readScenarioFile, runScenarioFile } from '#scenario';
 import { DAMAGE_PLACES, nodeOf } from '#sim';
@@ -61,7 +61,7 @@ const CLUSTER = fc.tuple(
 test('what the view says survives is what a restart recovers after a crash that keeps nothing unsynced', async () => {
   const seen = new Set();
   const steps = fc.array(fc.tuple(COMMANDS, fc.nat(16)), { minLength: 10, maxLength: 40, size: 'max' });
-  const property = fc.asyncProperty(CLUSTER, fc.integer({ min: 1, max: 999 }), steps, async (options, seed, steps) => {
+  const property = fc.property(CLUSTER, fc.integer({ min: 1, max: 999 }), steps, async (options, seed, steps) => {
     const cluster = ['voters: 3', 'segmentBytes: 1024', 'catchUpEntries: 0', ...options].join('\n  ');
     const { session } = await open(
       readScenarioFile(`scenario: Faults\nseed: ${seed}\ncluster:\n  ${cluster}\nsteps:\n  expect agreed within 5s\n`).file,

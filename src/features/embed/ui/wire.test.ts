@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FRAGMENT_LIMIT } from '#scenario';
 import { embedOptions, originOf } from './options.ts';
@@ -65,12 +65,12 @@ test('another version is refused, and what is not meant for Flotilla is left alo
   }
 });
 
-test('whatever is said, the answer is a request of known fields, a refusal or nothing', () => {
+test('whatever is said, the answer is a request of known fields, a refusal or nothing', async () => {
   const anything = fc.oneof(
     fc.anything(),
     fc.record({ flotilla: fc.constant(1), type: fc.constantFrom('seek', 'step', 'play', 'open'), step: fc.anything(), by: fc.anything() }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (data) => {
       const read = readRequest(data);
       if (read === undefined || !read.ok) return;

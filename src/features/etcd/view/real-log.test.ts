@@ -1,6 +1,6 @@
 /** The entries of a real etcd's log in words, in both languages. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeEntry, readRealLog, replay } from '../core/index.ts';
 import { memoryFile } from '../core/real/bbolt.testkit.ts';
@@ -44,9 +44,9 @@ test('every entry says what it asks for', async () => {
   ]);
 });
 
-test('the store after an entry is drawn from its last revisions as from the whole log', () => {
+test('the store after an entry is drawn from its last revisions as from the whole log', async () => {
   let older = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(writes, { minLength: 150, maxLength: 150 }),
       fc.array(requests, { minLength: 20, maxLength: 20 }),

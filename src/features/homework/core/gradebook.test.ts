@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { sourceOf } from '#input';
@@ -57,30 +57,25 @@ test('graded plus listed equals submitted, and scores depend on neither order no
     copies: fc.integer({ min: 1, max: 2 }),
     position: fc.nat(),
   });
-  const property = fc.asyncProperty(
-    fc.array(submission, { maxLength: 8 }),
-    fc.subarray(JUNK),
-    fc.nat(2),
-    async (submissions, junk, layers) => {
-      const intact = submissions.filter(({ isCut }) => !isCut);
-      const plain = await grade(intact.map(({ student, answers }, at) => file(`${at}.json`, student, answers)));
-      const shuffled = submissions.toSorted((a, b) => a.position - b.position).flatMap((each) => Array(each.copies).fill(each));
-      const files = await Promise.all(
-        shuffled.map((each, at) => packed(`f${at}x`, each.container, resultOf(each.student, each.answers), each.isCut)),
-      );
-      files.push(...junk.map((content, at) => [`f${shuffled.length + at}x`, content]));
-      let given = files;
-      for (let layer = 0; layer < layers && files.length > 0; layer++) given = [['class.zip', zipOf(given)]];
-      const book = await grade(given);
-      const accounted = [
-        ...book.results.flatMap(({ source, merged = [] }) => [source, ...merged]),
-        ...book.rejected.map(({ source }) => source),
-      ];
-      expect(accounted.map((source) => Number(/f(\d+)x/.exec(source)[1])).sort((a, b) => a - b)).toEqual(files.map((_, at) => at));
-      expect(scoresOf(book)).toEqual(scoresOf(plain));
-      expect(book.results.map(({ student }) => student)).toEqual([...new Set(intact.map(({ student }) => student))].sort());
-    },
-  );
+  const property = fc.property(fc.array(submission, { maxLength: 8 }), fc.subarray(JUNK), fc.nat(2), async (submissions, junk, layers) => {
+    const intact = submissions.filter(({ isCut }) => !isCut);
+    const plain = await grade(intact.map(({ student, answers }, at) => file(`${at}.json`, student, answers)));
+    const shuffled = submissions.toSorted((a, b) => a.position - b.position).flatMap((each) => Array(each.copies).fill(each));
+    const files = await Promise.all(
+      shuffled.map((each, at) => packed(`f${at}x`, each.container, resultOf(each.student, each.answers), each.isCut)),
+    );
+    files.push(...junk.map((content, at) => [`f${shuffled.length + at}x`, content]));
+    let given = files;
+    for (let layer = 0; layer < layers && files.length > 0; layer++) given = [['class.zip', zipOf(given)]];
+    const book = await grade(given);
+    const accounted = [
+      ...book.results.flatMap(({ source, merged = [] }) => [source, ...merged]),
+      ...book.rejected.map(({ source }) => source),
+    ];
+    expect(accounted.map((source) => Number(/f(\d+)x/.exec(source)[1])).sort((a, b) => a - b)).toEqual(files.map((_, at) => at));
+    expect(scoresOf(book)).toEqual(scoresOf(plain));
+    expect(book.results.map(({ student }) => student)).toEqual([...new Set(intact.map(({ student }) => student))].sort());
+  });
   await fc.assert(property, { numRuns: 60 });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
 import { readClassList } from './class-list.ts';
@@ -64,7 +64,7 @@ function grade(files, kind, { people = PEOPLE, decisions = {} } = {}) {
 const personIn = ({ row }) => CLASS.find(({ id }) => row.some(({ text }) => text.endsWith(id)));
 const filled = ({ listed }) => [...listed.keys()].map((row) => personIn(row).id);
 
-test('no score reaches a classmate, and every disagreement is listed, for any list, naming scheme and typed ids', () => {
+test('no score reaches a classmate, and every disagreement is listed, for any list, naming scheme and typed ids', async () => {
   const upload = fc.record({
     author: fc.nat(5),
     typed: fc.option(fc.constantFrom('9999', ...PEOPLE.map(({ id }) => id)), { freq: 2 }),
@@ -103,7 +103,7 @@ test('no score reaches a classmate, and every disagreement is listed, for any li
     const careful = files.filter(([, , person]) => files.every(([, id, author]) => author !== person || id === person.id));
     expect(filled(book)).toEqual(expect.arrayContaining(careful.map(([, id]) => id)));
   });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 test.each([undefined, ...Object.keys(LISTS)])('names that only resemble those of Canvas merge nobody (list: %s)', (kind) => {
@@ -176,7 +176,7 @@ const PLACES = [
 const anyOf = (values) => fc.constantFrom(...values);
 const pathWith = (id, mentions) => mentions.reduce((path, [place, text]) => place(path, text), downloaded(id));
 
-test('a cell is filled exactly if all evidence fits one student, whatever its kind and order', () => {
+test('a cell is filled exactly if all evidence fits one student, whatever its kind and order', async () => {
   const person = fc.oneof({ arbitrary: fc.constant(CLASS[0]), weight: 2 }, anyOf(CLASS));
   const reference = (forms) => fc.tuple(anyOf(forms), person).map(([form, each]) => form(each));
   const typedId = reference([(each) => [each.id, [each]], () => ['9999', []]]);
@@ -206,10 +206,10 @@ test('a cell is filled exactly if all evidence fits one student, whatever its ki
       }
     },
   );
-  fc.assert(property, { numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });
 
-test('in a class without mistakes, with namesakes and nicknames, every cell is filled', () => {
+test('in a class without mistakes, with namesakes and nicknames, every cell is filled', async () => {
   const nickname = ({ last }) => [`Sunny ${last}`];
   const habit = fc.record({
     name: anyOf([...NAMES, nickname, ...VARIED_NAMES.map((form) => (person) => [form(person)]), () => ['Amy'], () => ['Lee']]),
@@ -228,7 +228,7 @@ test('in a class without mistakes, with namesakes and nicknames, every cell is f
       !fullName(CLASS.find(({ id }) => id === result.student)).includes(result.name) && !result.name.includes(' ');
     expect(book.notes.filter((note) => note.kind !== 'by-id' || !isNickname(note))).toEqual([]);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
 test.each([
@@ -272,7 +272,7 @@ test.each([
   expect(filled(grade([['r.json', '9999', 'Amy van der Berg']], 'plain', { decisions: { assigned } }))).toEqual(ids);
 });
 
-test('with mistyped ids, no score lands in the row of a student whom the typed name fits worse', () => {
+test('with mistyped ids, no score lands in the row of a student whom the typed name fits worse', async () => {
   const upload = fc.record({
     author: anyOf(PEOPLE),
     typed: fc.option(anyOf(['9999', ...PEOPLE.map(({ id }) => id)]), { freq: 2 }),
@@ -289,7 +289,7 @@ test('with mistyped ids, no score lands in the row of a student whom the typed n
     const held = book.results.filter((result) => ![...book.listed.values()].includes(result));
     expect(book.notes.map(({ result }) => result)).toEqual(expect.arrayContaining(held));
   });
-  fc.assert(property, { numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });
 
 test.each(['Zoë', 'Z. Roe', 'Sunny Neil-Roe', 'Zoe T. O’Neil-Roe'])('the name %s holds a score with a classmate’s id', (name) => {
@@ -310,7 +310,7 @@ test.each(['canvas', 'moodle', 'blackboard'])('a file that names a classmate is 
   expect(filled(grade(files, system, { decisions: { assigned: { [resultKey(book.results[0])]: id } } }))).toEqual(['1004']);
 });
 
-test.each(['canvas', 'moodle'])('a number of %s beside another name never reaches its row', (system) => {
+test.each(['canvas', 'moodle'])('a number of %s beside another name never reaches its row', async (system) => {
   const names = anyOf([...PEOPLE, { first: 'Group', last: 'B' }, { first: 'Team', last: 'Smith' }]);
   const property = fc.property(names, anyOf(PEOPLE), (named, numbered) => {
     fc.pre(named !== numbered);
@@ -318,7 +318,7 @@ test.each(['canvas', 'moodle'])('a number of %s beside another name never reache
     const misnamed = [`submissions/${SCHEMES[system]({ ...named, user: numbered.user }, 'r.json')}`, '9999'];
     expect(filled(grade([certain, misnamed], system, { people: CLASS }))).not.toContain(numbered.id);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 function gradeWith(text, files, decisions = {}) {

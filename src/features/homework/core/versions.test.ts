@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { fetchProgram } from '#programs';
 import { readJson, writeDocument } from './documents.ts';
@@ -67,7 +67,7 @@ const harmlessEdit = fc.oneof(
 );
 
 test('after any edits that keep the questions, each version counts the answers to every version, and no variant changes', async () => {
-  const property = fc.asyncProperty(fc.array(harmlessEdit, { minLength: 1, maxLength: 3 }), fc.nat(), async (edits, chosen) => {
+  const property = fc.property(fc.array(harmlessEdit, { minLength: 1, maxLength: 3 }), fc.nat(), async (edits, chosen) => {
     const history = [FIRST];
     for (const edit of edits) history.push(await corrected(history, edit));
     const sheets = await Promise.all(history.map((each, at) => worksheetOf(each, at % 2 === 0 ? 'en' : 'zh', fetchProgram)));

@@ -1,5 +1,5 @@
 /** Whatever playback was doing, a command leaves it with the pace of a plain Play. The clock is the test's. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bookmarksOf } from '#scenario';
 import { lastCommonFrame } from '#session';
@@ -129,5 +129,5 @@ test('after any moves, a command leaves playback with the pace of a plain Play',
     fc.pre(testSession.session.store.getState().playing);
     await expectPlainPace(testSession);
   };
-  await fc.assert(fc.asyncProperty(visit, check), { numRuns: sampleSize(200, 12) });
+  await fc.assert(fc.property(visit, check), { numRuns: sampleSize(200, 12) });
 });

@@ -1,5 +1,5 @@
 /** The node layer describes etcd's log entries without the server's codec; these tests keep the two in agreement. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type ClientOp, decodeRequest, nameRequest } from '#node';
 import { type EntryRequest, encodeEntry } from '../wire/entry.ts';
@@ -13,13 +13,13 @@ const write: fc.Arbitrary<ClientOp> = fc.oneof(
   fc.record({ type: fc.constant('cas' as const), key: text, value: text, expect: fc.option(text) }),
 );
 
-test('a write is read back from its entry, with its call if a client made it', () => {
+test('a write is read back from its entry, with its call if a client made it', async () => {
   const id = fc.oneof(fc.bigInt(0n, 0x1_0000_0001n), fc.bigInt(0n, 0xffff_ffff_ffff_ffffn));
   const property = fc.property(write, id, (op, header) => {
     const call = header <= 0xffff_ffffn ? Number(header) : 0;
     expect(decodeRequest(encodeEntry(header, entryOf(op)))).toEqual({ call, client: 0, seq: 0, op });
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
 const NAMED: { readonly [Kind in keyof EntryRequest]-?: readonly [string, EntryRequest[Kind]] } = {

@@ -1,6 +1,6 @@
 /** The database reader against the store that wrote the changes, and on damaged files. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { writes } from '../replica/entries.testkit.ts';
@@ -42,7 +42,7 @@ const databaseOf = (changes: Iterable<Change>, meta = {}, pageSize?: number) =>
 
 test('every revision reads as in the store that made it, page by page, with any page size', async () => {
   const cases = fc.tuple(fc.array(writes, { minLength: 100, maxLength: 200 }), fc.constantFrom(1_024, 4_096, 65_536), fc.nat(), fc.nat(3));
-  const property = fc.asyncProperty(cases, async ([requests, pageSize, pick, extra]) => {
+  const property = fc.property(cases, async ([requests, pageSize, pick, extra]) => {
     const replica = new Replica({ shortestTtl: 1 });
     for (const [i, request] of requests.entries()) replica.apply(encodeEntry(BigInt(i), request), i + 1);
     const { changes, revision: last, compacted } = replica.store.image();

@@ -1,6 +1,6 @@
 /** The log of a real etcd 3.4.23 (recorded/), and what that etcd answered when it was asked for its keys at some revisions. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FieldWriter } from '#raft';
 import { crc32c, Disk, encodeMetadata, WAL } from '#wal';
@@ -160,7 +160,7 @@ function segmentOf(...records: readonly (readonly [number, string])[]): Uint8Arr
 test('no bytes bring it to an exception', async () => {
   const flips = fc.array(fc.tuple(fc.nat(RECORDED.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(flips, fc.nat(RECORDED.length), async (changed, end) => {
+    fc.property(flips, fc.nat(RECORDED.length), async (changed, end) => {
       const bytes = RECORDED.slice(0, end);
       for (const [at, value] of changed) if (at < end) bytes[at] = value;
       const log = await readRealLog([fileOf(bytes)]);
@@ -171,7 +171,7 @@ test('no bytes bring it to an exception', async () => {
   );
   // With checksums that are right again.
   const { entries } = await readRealLog([fileOf(RECORDED)]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(15), fc.nat(100), fc.nat(255), (which, at, value) => {
       const damaged = entries.map((entry, i) =>
         i === which && at < entry.data.length ? { ...entry, data: entry.data.with(at, value) } : entry,

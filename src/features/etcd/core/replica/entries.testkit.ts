@@ -1,5 +1,5 @@
 /** Random requests as entries hold them, over a few keys so that they meet. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RequestOp } from '../api/requests.ts';
 import { refuseForm } from '../server/checks.ts';
 import type { EntryRequest } from '../wire/entry.ts';

@@ -1,5 +1,5 @@
 /** Random entries: the store against a naive one with a whole copy for each revision; snapshots and replay; watches that break off. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ERRORS } from '../api/errors.ts';
 import type { KeyValue } from '../api/responses.ts';
@@ -46,8 +46,8 @@ class Copies {
   }
 }
 
-test('every revision reads as it was, until it is compacted', () => {
-  fc.assert(
+test('every revision reads as it was, until it is compacted', async () => {
+  await fc.assert(
     fc.property(fc.array(requests, { maxLength: 60 }), (list) => {
       const replica = fresh();
       const copies = new Copies();
@@ -64,8 +64,8 @@ test('every revision reads as it was, until it is compacted', () => {
   );
 });
 
-test('a member that begins with a snapshot has the same bytes and the same hash as one that has applied everything, at every index', () => {
-  fc.assert(
+test('a member that begins with a snapshot has the same bytes and the same hash as one that has applied everything, at every index', async () => {
+  await fc.assert(
     fc.property(fc.array(requests, { minLength: 1, maxLength: 40 }), fc.nat(), (list, place) => {
       const [old, replayed, young] = [fresh(), fresh(), fresh()];
       const start = place % list.length;
@@ -83,8 +83,8 @@ test('a member that begins with a snapshot has the same bytes and the same hash 
   );
 });
 
-test('an entry that was applied already changes nothing', () => {
-  fc.assert(
+test('an entry that was applied already changes nothing', async () => {
+  await fc.assert(
     fc.property(fc.array(requests, { minLength: 1, maxLength: 20 }), (list) => {
       const replica = fresh();
       for (const [i, request] of list.entries()) apply(replica, request, i + 1);
@@ -98,8 +98,8 @@ test('an entry that was applied already changes nothing', () => {
 /** What a client does between two writes: it stays, breaks off and comes back, or is late. */
 const moments = fc.array(fc.tuple(writes, fc.constantFrom('stay', 'stay', 'restart', 'catch up')), { maxLength: 50 });
 
-test('a watch that breaks off and goes on from the next revision sees every change once, as a reader of all revisions would', () => {
-  fc.assert(
+test('a watch that breaks off and goes on from the next revision sees every change once, as a reader of all revisions would', async () => {
+  await fc.assert(
     fc.property(moments, fc.constantFrom({ key: 'a', rangeEnd: '' }, { key: 'a', rangeEnd: 'b' }, ALL), (list, span) => {
       const replica = fresh();
       const copies = new Copies();

@@ -1,5 +1,5 @@
 /** Seeded fuzzing of the shell. FUZZ_RUNS and FUZZ_SEED make a longer or a different run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseScript, SyntaxProblem } from './parse.ts';
 import { typed } from './typed.testkit.ts';
@@ -56,8 +56,8 @@ function problemOf(line: string): unknown {
   }
 }
 
-test('the parser reads any text or reports a syntax error', () => {
-  fc.assert(
+test('the parser reads any text or reports a syntax error', async () => {
+  await fc.assert(
     fc.property(fc.oneof(tokens, mutated, repeated), (line) => {
       expect(problemOf(line)).toBeUndefined();
     }),
@@ -65,12 +65,12 @@ test('the parser reads any text or reports a syntax error', () => {
   );
 });
 
-test('any line runs without an exception, and twice with the same result', () => {
+test('any line runs without an exception, and twice with the same result', async () => {
   const result = (line: string) => {
     const job = typed(line);
     return [job.exit, job.stdout.take(), job.stderr.take()];
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(tokens, mutated), (line) => {
       expect(result(line)).toEqual(result(line));
     }),

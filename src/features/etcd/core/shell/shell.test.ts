@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { typed } from './typed.testkit.ts';
 
@@ -68,9 +68,9 @@ const PROGRAMS = [
   'wc',
 ];
 
-test('no line brings the shell to an exception', () => {
+test('no line brings the shell to an exception', async () => {
   const word = fc.constantFrom(...WORDS, ...PROGRAMS, 'xargs');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...PROGRAMS, 'xargs'), fc.array(word, { maxLength: 6 }), (program, words) => {
       expect(() => typed([program, ...words].join(' '))).not.toThrow();
     }),
