@@ -33,7 +33,7 @@ async function bundle(root: string, module: string, outDir: string): Promise<voi
     root,
     logLevel: 'silent',
     publicDir: false,
-    build: { ssr, outDir, minify: false, sourcemap: 'inline', target: 'node20', rolldownOptions: { output } },
+    build: { ssr, outDir, minify: false, sourcemap: 'inline', target: 'node26', rolldownOptions: { output } },
   });
 }
 

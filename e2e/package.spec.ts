@@ -111,13 +111,13 @@ test('the examples of docs/library.md print what they say, type-check, and bundl
   const wrong =
     "import { Cluster } from 'flotilla/sim';\n// @ts-expect-error\nexport const term: string | undefined = new Cluster().frame.nodes[0]?.term;\n";
   writeFileSync(join(project, 'typed.ts'), wrong);
-  const compilerOptions = { strict: true, noEmit: true, allowJs: true, checkJs: true, skipLibCheck: false, target: 'ES2023', types: [] };
+  const compilerOptions = { strict: true, noEmit: true, allowJs: true, checkJs: true, skipLibCheck: false, target: 'ES2024', types: [] };
   writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['example-*.js', '*.mjs', '*.ts'] }));
   for (const module of ['nodenext', 'preserve'])
     expect(run(`node "${ROOT}/node_modules/typescript/bin/tsc" --module ${module} || true`)).toBe('');
 
   const lib = { entry: 'example-2.js', formats: ['es' as const], fileName: 'bundle' };
-  await build({ configFile: false, root: project, publicDir: false, logLevel: 'error', build: { outDir: 'out', target: 'es2023', lib } });
+  await build({ configFile: false, root: project, publicDir: false, logLevel: 'error', build: { outDir: 'out', target: 'es2024', lib } });
   expect(textsIn(join(project, 'out'), '.js').join()).not.toMatch(/["']node:|browser-external/);
   expect(run('node out/bundle.js')).toBe(expected(examples[2] ?? ''));
 });

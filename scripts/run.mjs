@@ -35,7 +35,7 @@ await build({
     emptyOutDir: true,
     minify: false,
     sourcemap: 'inline',
-    target: 'node20',
+    target: 'node26',
     rollupOptions: { output: { entryFileNames: 'entry.mjs', codeSplitting: false } },
   },
 });

@@ -36,7 +36,7 @@ await build({
     ssr: true,
     ssrEmitAssets: true,
     outDir: 'lib',
-    target: 'node20',
+    target: 'node26',
     // Stack traces keep their names and lines.
     minify: false,
     sourcemap: 'hidden',

@@ -33,7 +33,7 @@ export async function writeServiceWorker(outDir: string): Promise<void> {
     build: {
       outDir,
       emptyOutDir: false,
-      target: 'es2023',
+      target: 'es2024',
       rolldownOptions: { input: SOURCE, output: { format: 'iife', entryFileNames: NAME } },
     },
   });

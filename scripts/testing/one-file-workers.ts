@@ -45,7 +45,7 @@ async function bundled(entry: string): Promise<string> {
     build: {
       write: false,
       minify: false,
-      target: 'es2023',
+      target: 'es2024',
       rolldownOptions: { input: resolve(ROOT, entry), output: { format: 'es', codeSplitting: false } },
     },
   })) as Rolldown.RolldownOutput;

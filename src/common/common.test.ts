@@ -1,18 +1,11 @@
 import { expect, test } from 'vitest';
-import { capitalized, concatBytes, countBefore, groupBy, latin1Bytes, latin1Text, listed, plural } from './index.ts';
+import { capitalized, concatBytes, countBefore, latin1Bytes, latin1Text, listed, plural } from './index.ts';
 
 test('every byte survives as text, also beyond one chunk', () => {
   const bytes = Uint8Array.from({ length: 20_000 }, (_, at) => at % 256);
   expect(latin1Text(bytes)).toBe(Buffer.from(bytes).toString('latin1'));
   expect(latin1Bytes(latin1Text(bytes))).toEqual(bytes);
   expect(concatBytes([bytes.subarray(0, 7), new Uint8Array(), bytes.subarray(7)])).toEqual(bytes);
-});
-
-test('groups keep the order of their items', () => {
-  expect([...groupBy([3, 2, 1, 4], (item) => item % 2)]).toEqual([
-    [1, [3, 1]],
-    [0, [2, 4]],
-  ]);
 });
 
 test('the binary search counts the items before a value', () => {
