@@ -1,5 +1,6 @@
 /** The labels of the page's buttons, and other everyday ways to give a command, each with the step that does the same. */
 import { EXPRESSION_WORDS } from '../condition/names.ts';
+import { meantBy } from '../file/meant.ts';
 import type { StepContext } from './context.ts';
 import { either, type Guess, reading, withNotes } from './guesses.ts';
 import { MESSAGE_PHRASES } from './message-phrases.ts';
@@ -7,7 +8,7 @@ import { isOptionName } from './option-names.ts';
 import { followers, followersOf, inManualMode, isLeader, isRole, match, type Phrase, type Rewrite, type Slots } from './phrases.ts';
 
 const AT = '( (at|to|on|from|via|through))?';
-const WRITE = '(client )?(put|writes?|set|propose)( (a|the) (value|key)| value| key)?';
+const WRITE = '(client )?(put|writes?|set|propose)( (a|the) (value|key)|( value| key)(?! (to|=) ))?';
 
 /** A longer series of writes is left to the steady client. */
 const MOST_WRITES = 5;
@@ -17,6 +18,15 @@ function write(key: string, value: string | undefined, node: string, context: St
   const isNamedWrite = /\b(?:put|writes?|propose)\b/i.test(context.typed) || context.writes.some((each) => each.key === key);
   const isSetting = !isNamedWrite && (isOptionName(key) || EXPRESSION_WORDS.names.includes(key));
   return isSetting || key === 'for' ? undefined : `put ${key} = ${value} at ${node}`;
+}
+
+/** Whether the words after `=` are all part of the value, and not a node, a time limit or a second step. */
+function isOneValue(quoted: string): boolean {
+  const words = quoted.slice(1, -1).toLowerCase().split(/\s+/);
+  const hasSyntax = words.some((word) => /^(?:at|to|on|from|via|through|and|then|for|within|by|every|after|when)$|;/.test(word));
+  return (
+    words.length > 1 && !hasSyntax && !/^[\d.,]+$/.test(words[0] ?? '') && meantBy(words.at(-1) ?? '', ['leader', 'follower']) === undefined
+  );
 }
 
 const severalWrites: Rewrite = ([count, node = 'leader']) =>
@@ -35,9 +45,10 @@ const CLIENT: readonly Phrase[] = [
     `${WRITE} <text>( ==?| to|,)? <text>(${AT} <node>)?`,
     ([key = '', value, node = 'leader'], context) => write(key.replace(/:$/, ''), value === 'at' ? '1' : value, node, context),
   ],
+  [`${WRITE} <text> = <words> (at|to|on) <node>`, ([key = '', value, node = ''], context) => write(key, value, node, context)],
   [
-    `${WRITE} <text> = <any> at <node>`,
-    ([key, value = '', node]) => (/[="]/.test(value) ? undefined : `put ${key} = "${value}" at ${node}`),
+    `${WRITE} <text> = <words>`,
+    ([key = '', value = ''], context) => (isOneValue(value) ? write(key, value, 'leader', context) : undefined),
   ],
   [
     `(get|read)(( the| a)? value)?( (at|on|from) <node>)?`,

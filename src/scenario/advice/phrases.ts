@@ -1,10 +1,12 @@
 /** Matches everyday phrases, such as "crash the leader", and converts their nodes, times and message types to a file's spelling. */
+
 import { MESSAGE_TYPES } from '#raft';
 import { MESSAGE_NAMES, messageNameOf, messageTypeOf } from '../condition/message-names.ts';
 import { meantBy } from '../file/meant.ts';
 import type { StepContext } from './context.ts';
 import { type Guess, withNotes } from './guesses.ts';
 import type { Note } from './text/en.ts';
+import { type Surroundings, typedWord, typedWords } from './typed-text.ts';
 
 /** An optional slot that is absent is undefined. */
 export type Slots = readonly (string | undefined)[];
@@ -31,13 +33,16 @@ const EVERYDAY_TYPES: Readonly<Record<string, string>> = {
   ack: 'AppendEntries reply',
 };
 
+type Conversion = (text: string, context: StepContext, around: Surroundings) => string | undefined;
+
 /** Each slot has its pattern and its conversion. A phrase does not match if a conversion returns undefined. */
-const SLOTS: Readonly<Record<string, readonly [string, (text: string, context: StepContext) => string | undefined]>> = {
+const SLOTS: Readonly<Record<string, readonly [string, Conversion]>> = {
   node: [NODE, toNode],
   nodes: ['[\\w(),{}[\\] ]+?', toNodes],
   time: [`(?:\\$\\w+|[\\d.]+(?: ?${UNIT})?|(?:a|${COUNTS.join('|')}) ${UNIT})`, toTime],
   number: [`(?:\\d+|${COUNTS.join('|')})`, toNumber],
-  text: ['(?:"[^"]*"|[^\\s"=|<>!,]+)', asTyped],
+  text: ['(?:"[^"]*"|[^\\s"=|<>!,]+)', (text, { typed }, around) => typedWord(text, typed, around)],
+  words: ['[^="]+?', (text, { typed }, around) => typedWords(text, typed, around)],
   type: ['[a-z_-]+(?: (?:entries|votes?|snapshot))?(?: (?:requests?|repl(?:y|ies)|responses?))?', toMessageName],
   any: ['.+?', (text) => text],
 };
@@ -48,12 +53,16 @@ const compiled = new Map<string, RegExp>();
 export function match(pattern: string, text: string, context: StepContext): Slots | undefined {
   if (!compiled.has(pattern)) {
     const source = pattern.replace(/(?<!\\)\((?!\?)/g, '(?:').replace(/<([a-z]+)>/g, (_, slot: string) => `(${SLOTS[slot]?.[0]})`);
-    compiled.set(pattern, new RegExp(`^(?:${source})$`, 'i'));
+    compiled.set(pattern, new RegExp(`^(?:${source})$`, 'di'));
   }
-  const captured = compiled.get(pattern)?.exec(text)?.slice(1);
-  if (captured === undefined) return undefined;
+  const found = compiled.get(pattern)?.exec(text);
+  if (!found) return undefined;
+  const captured = found.slice(1);
   const kinds = [...pattern.matchAll(/<([a-z]+)>/g)].map(([, slot = '']) => SLOTS[slot]);
-  const slots = captured.map((part, index) => part && kinds[index]?.[1](part, context));
+  const slots = captured.map((part, index) => {
+    const [start, end] = found.indices?.[index + 1] ?? [];
+    return part && kinds[index]?.[1](part, context, { before: text.slice(0, start), after: text.slice(end) });
+  });
   return slots.every((slot, index) => slot !== undefined || captured[index] === undefined) ? slots : undefined;
 }
 
@@ -149,11 +158,6 @@ function toTime(text: string): string {
   if (unit === '') return `${value}${value <= MOST_BARE_SECONDS ? 's' : 'ms'}`;
   if (/^m(?:in|$)/.test(unit)) return `${value * 60}s`;
   return `${value}${unit.startsWith('s') ? 's' : `${unit[0]}s`}`;
-}
-
-/** The reader lowers the case of every word that it does not know to be a key or a value. */
-function asTyped(text: string, { typed }: StepContext): string {
-  return typed.split(/[\s=,]+/).findLast((word) => word.toLowerCase() === text) ?? text;
 }
 
 function toMessageName(text: string): string | undefined {
