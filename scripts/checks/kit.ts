@@ -24,6 +24,7 @@ const SHARED = [
   'controls/segmented.tsx',
   'controls/slide-frame.tsx',
   'controls/editor/code-editor.tsx',
+  'controls/editor/omitted-options.tsx',
   'controls/editor/raft-editor.tsx',
   'installed-features.ts',
   'controls/loading/lazy.ts',

@@ -150,7 +150,7 @@ test('the tables list every option with its default', () => {
 });
 
 test('the page states how long a `when` step waits', () => {
-  const [patience = ''] = matchesIn('src/scenario/file/run.ts', /const PATIENCE = ([\d_]+)/g);
+  const [patience = ''] = matchesIn('src/scenario/file/player.ts', /const PATIENCE = ([\d_]+)/g);
   expect(readFileSync(SCENARIOS, 'utf8')).toContain(`more than ${patience.replaceAll('_', ',')} events`);
 });
 

@@ -53,3 +53,10 @@ test.each([
   const outcome = await run(source, ...args);
   expect([outcome.code, outcome.out + outcome.errors]).toEqual([code, expect.stringContaining(cause)]);
 });
+
+test('an etcd experiment that omits the program’s options fails, and names both sets of lines', async () => {
+  const text = 'scenario: x\ncluster:\n  voters: 3\n  etcd: on\nruns: 2\nsteps:\n  when leader: measure elected = time\n';
+  const { code, out } = await flotilla(['experiment', '--threads', '1', folderWith({ 'a.raft': text })]);
+  expect(code).toBe(1);
+  expect(out).toMatch(/✗ .*“faithful: on”.*“faithful: off”/);
+});

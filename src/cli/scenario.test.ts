@@ -38,9 +38,16 @@ test('the existing fields of a comparison describe its first run', async () => {
   expect(versus).toMatchObject({ change: 'without 1', differs: true, outcomes: [{ hasViolation: false }, { hasViolation: false }] });
 });
 
-test('a command that the comparison cannot leave out is one warning with its line', async () => {
+test('a command that the comparison cannot leave out fails the file at its line', async () => {
   const { out } = await flotilla(['scenario', folderWith({ 'a.raft': comparison('without 9') })]);
-  expect(out.match(/!.*/g)).toEqual([expect.stringMatching(/a\.raft:2 warning: The command to leave out does not exist/)]);
+  expect(out).toMatch(/✗ line 2.*versus: without 9\n.*write “versus: without 3”/);
+});
+
+test('each side of a comparison has the defaults of its own program, and the link states them', async () => {
+  const text = 'scenario: x\ncluster:\n  voters: 3\nversus: raftexample on\nsteps:\n  put x = 1 at 1\n  wait 1s\n';
+  const [{ versus, link }] = JSON.parse((await flotilla(['scenario', '--json', '--link', folderWith({ 'a.raft': text })])).out).files;
+  expect(versus.differs).toBe(true);
+  expect(new URLSearchParams(link.split(/[?&]/).at(-1)).get('versus')).toBe('raftexample on; faithful on');
 });
 
 const fileOf = (step: string): string => folderWith({ 'a.raft': `scenario: x\nsteps:\n  when agreed: ${step}\n` });

@@ -40,7 +40,7 @@ function sidesOf({ headlines, hasViolation, lines }: ComparedOutcome): Pair<Side
 export function versusLines(result: VersusResult): readonly string[] {
   // A branch is written as a whole link.
   const change = `versus ${result.change.replace(/^(run\s+"?v1\/.{8}).+$/i, '$1…"')}`;
-  // The file's warnings report the error, with its line.
+  // The file's checks report the error, with its line.
   if ('error' in result) return [];
   const sides = result.outcomes.flatMap(({ headline, lines }, side) => [
     `${side === 0 ? 'as written' : change}: ${headline}`,

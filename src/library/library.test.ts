@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { decodeLink, PRESETS } from '#scenario';
+import { LIMITS } from '#sim';
 import { describeProblem, readScenarioFile, runExperiment, runScenario, runScenarioFile, scenarioLink } from './scenario.ts';
 import { Cluster, type ClusterOptions, type Command, leaderOf } from './sim.ts';
 
@@ -91,6 +92,19 @@ test('every way to run a cluster fails at the limit on messages in flight, and n
     expect(describeProblem(runScenarioFile(fileWith(step)).trouble)).toContain('the limit of 50,000 messages in flight');
   const { trials, incidents } = runExperiment(fileWith('wait 10s'));
   expect({ values: trials[0].values, incidents }).toMatchObject({ values: [null], incidents: [{ code: 'limit-flights' }] });
+});
+
+test.each([
+  ['frames', 300, 'its size limit of 300 events'],
+  ['keptBytes', 100_000, 'its size limit in memory'],
+])('a replay throws at the limit on %s, unless it ends exactly there', (name, limit, message) => {
+  // The real limits take many seconds to reach.
+  const lowered = vi.spyOn(LIMITS, name, 'get').mockReturnValue(limit);
+  onTestFinished(() => lowered.mockRestore());
+  const cluster = new Cluster({ voters: 3 });
+  expect(() => cluster.runFor(60_000_000)).toThrow(message);
+  expect(runScenario(cluster.toScenario(), cluster.frame.number).last.hash).toBe(cluster.frame.hash);
+  expect(() => runScenario(cluster.toScenario(), cluster.frame.number + 1)).toThrow(message);
 });
 
 test('a write commits after a follower has been paused for five minutes', () => {

@@ -9,8 +9,6 @@ export interface ScenarioRun {
   /** Frame n stands at place n; fewer than asked for if no event was pending, or if too many messages were in flight. */
   readonly frames: readonly Frame[];
   readonly last: Frame;
-  /** The run has ended at the limit on messages in flight. */
-  readonly hasTooManyFlights: boolean;
   /** Everything that each machine was asked, in order: what brings up a worker in the same state. */
   readonly journals: LocalRun['journals'];
 }
@@ -26,7 +24,7 @@ export async function loadRunOptions({ cluster }: Pick<Scenario, 'cluster'>, loa
  */
 export function runScenario(scenario: Scenario, upTo: FrameNumber = framesOfActs(scenario), options: LocalRunOptions = {}): ScenarioRun {
   const run = replay(scenario, upTo, options);
-  return { frames: run.frames, last: run.head, journals: run.journals, hasTooManyFlights: run.hasTooManyFlights() };
+  return { frames: run.frames, last: run.head, journals: run.journals };
 }
 
 export function replay(scenario: Scenario, upTo: FrameNumber, options: LocalRunOptions): LocalRun {

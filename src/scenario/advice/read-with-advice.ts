@@ -2,12 +2,15 @@
  * Reads a file that a person has written, and adds a valid replacement to every error in a step.
  * This is separate from the reader, so that opening a link or a built-in scenario does not load it.
  */
+
 import { SENT_TYPES } from '#sim';
 import { messageNameOf } from '../condition/message-names.ts';
 import { EXPRESSION_WORDS } from '../condition/names.ts';
+import { earlierDefaultsHint } from '../file/diagnosis/earlier-defaults.ts';
 import { labelName } from '../file/logs-block.ts';
+import { omittedLines } from '../file/omitted-options.ts';
 import type { Advice, FileProblem } from '../file/problem.ts';
-import { decodeUtf8, FILE_LIMIT, type ReadScenarioFile, readScenarioFile, readStepLines } from '../file/read.ts';
+import { decodeUtf8, FILE_LIMIT, type Origin, type ReadScenarioFile, readScenarioFile, readStepLines } from '../file/read.ts';
 import { type Line, lineOf } from '../file/source-line.ts';
 import { ONLY_PREFIX } from '../file/variant-steps.ts';
 import { StepContext } from './context.ts';
@@ -30,11 +33,25 @@ const LISTS: Readonly<Record<keyof AdviceWords['lists'], readonly string[]>> = {
 };
 
 /** Returns the file or its problems, and never throws. Bytes, such as a Buffer, are read as UTF-8. */
-export function readWithAdvice(content: string | Uint8Array): ReadScenarioFile {
-  const read = readScenarioFile(content);
+export function readWithAdvice(content: string | Uint8Array, origin: Origin = 'stored'): ReadScenarioFile {
+  const read = readScenarioFile(content, origin);
   if (read.ok) return read;
   const source = typeof content === 'string' ? content : decodeUtf8(content);
-  return source === undefined || source.length > FILE_LIMIT ? read : { ok: false, problems: withAdvice(source, read.problems) };
+  if (source === undefined || source.length > FILE_LIMIT) return read;
+  const advice = origin === 'loose' ? earlierDefaultsAdvice(source) : undefined;
+  return { ok: false, problems: advice ? read.problems.map((problem) => ({ ...problem, advice })) : withAdvice(source, read.problems) };
+}
+
+/** Reads a file that its author runs now, and never throws. Bytes, such as a Buffer, are read as UTF-8. */
+export function readLooseFile(content: string | Uint8Array): ReadScenarioFile {
+  return readWithAdvice(content, 'loose');
+}
+
+/** A file with problems can still be read as a stored text if it only needs the earlier defaults. */
+function earlierDefaultsAdvice(source: string): Advice | undefined {
+  const stored = readScenarioFile(source, 'stored');
+  const omission = stored.ok ? stored.file.unstated : undefined;
+  return omission && { lines: omittedLines(omission, 'earlier'), isExample: true, text: earlierDefaultsHint(omission) };
 }
 
 function withAdvice(source: string, problems: readonly FileProblem[]): readonly FileProblem[] {

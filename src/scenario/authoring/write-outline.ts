@@ -1,10 +1,12 @@
 /** Turns an outline back into text, and writes the lines of its scenes. */
 import type { ClusterSetup, GivenLogs } from '#sim';
 import { writeOption } from '../file/cluster.ts';
+import { type Defaults, defaultsOf, type Omission, omissionsOf, omittedLines } from '../file/omitted-options.ts';
 import { freeText, viewWords } from '../file/print.ts';
 import { readScenarioFile } from '../file/read.ts';
 import { colonIn } from '../file/source-line.ts';
 import { tidyLine } from '../file/tidy.ts';
+import { withOwnDefaults } from '../file/versus.ts';
 import { printLogs } from '../given/rows.ts';
 import { plainOf } from '../plain-text.ts';
 import { formatView } from '../stage-view.ts';
@@ -88,19 +90,65 @@ export function writeOutline({ rows, scenario, openingView }: Outline): string {
 
 /**
  * Some defaults depend on the kind of file, which an edit can change: a first question makes it a lesson, for example. Writes out the
- * options that would then change, and those of `programDefaults`.
+ * options that would then change, and those that the text omits.
  */
-function withCluster(source: string, cluster: ClusterSetup): string {
-  const read = readScenarioFile(source);
-  if (!read.ok) return source;
+function withCluster(edited: string, cluster: ClusterSetup): string {
+  const read = readScenarioFile(edited);
+  if (!read.ok) return edited;
+  const source = withInlineOptions(edited, [read.file.versusUnstated ?? []].flat(), 'earlier');
   const actual: Readonly<Record<string, unknown>> = { ...read.file.cluster };
   const differing = Object.entries(cluster).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(actual[key]));
   const unstated = (read.file.unstated?.options ?? []).map((key): [string, unknown] => [key, cluster[key] ?? false]);
   const changed = [...new Map([...differing, ...unstated])];
-  if (changed.length === 0) return source;
+  return withClusterLines(
+    source,
+    changed.map(([key, value]) => `${key}: ${writeOption(key, value)}`),
+  );
+}
+
+function withClusterLines(source: string, added: readonly string[]): string {
+  if (added.length === 0) return source;
   const lines = linesOf(source);
   const { index, indentation } = sectionIn(lines, 'cluster');
-  return lines.toSpliced(index + 1, 0, ...changed.map(([key, value]) => `${indentation}${key}: ${writeOption(key, value)}`)).join('\n');
+  return lines.toSpliced(index + 1, 0, ...added.map((line) => indentation + line)).join('\n');
+}
+
+/** Adds the omitted options of variants and comparisons to their lines, before any comment. */
+function withInlineOptions(source: string, omissions: readonly Omission[], defaults: Defaults): string {
+  if (omissions.length === 0) return source;
+  const lines = linesOf(source);
+  for (const omission of omissions) {
+    const line = lines[omission.line - 1] ?? '';
+    const code = tidyLine(line).trimEnd();
+    const separator = /[:;]$/.test(code) ? ' ' : '; ';
+    lines[omission.line - 1] =
+      line.slice(0, code.length) + separator + omittedLines(omission, defaults).join('; ') + line.slice(code.length);
+  }
+  return lines.join('\n');
+}
+
+/** Writes out the options that a stored text omits. A text that omits none, or cannot be read, is returned unchanged. */
+export function withOmittedOptions(source: string, defaults: Defaults): string {
+  const read = readScenarioFile(source);
+  if (!read.ok) return source;
+  const { versus, cluster, unstated, versusUnstated } = read.file;
+  const { inline = [], shared = [] } = Object.groupBy(omissionsOf(read.file), ({ isInline }) => (isInline ? 'inline' : 'shared'));
+  const lines = new Set(shared.flatMap((omission) => omittedLines(omission, defaults)));
+  const stated = withClusterLines(withInlineOptions(source, inline, defaults), [...lines]);
+  if (versus === undefined || versusUnstated !== undefined || defaults === 'earlier' || !unstated?.options.includes('faithful'))
+    return stated;
+  // The second run inherits the new option, which its own program may not have.
+  const own = withOwnDefaults(versus, { ...cluster, faithful: true });
+  return own === versus ? stated : withVersus(stated, own);
+}
+
+/** Returns a loose file as a text that has the same runs once it is stored. An omission that its author must settle stays. */
+export function asStoredText(source: string): string {
+  const [loose, stored] = [readScenarioFile(source, 'loose'), readScenarioFile(source, 'stored')];
+  if (!loose.ok) return source;
+  const { versus } = loose.file;
+  const compared = versus === undefined || (stored.ok && stored.file.versus === versus) ? source : withVersus(source, versus);
+  return defaultsOf(loose.file) === 'real' ? withOmittedOptions(compared, 'real') : compared;
 }
 
 /** Sets a key of the head. A new one goes after the title. */

@@ -1,10 +1,11 @@
 /** The keys `runs` and `compare` of a scenario file, which with its `measure` steps make an experiment. */
-import { type ClusterSetup, DEFAULT_SETUP, type ProgramOption, programOptions } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP } from '#sim';
 import { isPlain } from '../plain-text.ts';
 import { type BareTime, bareTimesIn, type Header, type Written } from './cluster.ts';
 import { STEP_VERBS } from './command.ts';
 import { DEFAULT_RUNS, EXPERIMENT_LIMITS } from './experiment-limits.ts';
 import { LineReader, unquoted } from './line.ts';
+import { decidesDefaults, type Omission, omissionIn, type TextKind } from './omitted-options.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
 import type { FileStep } from './read.ts';
 import { keyOf, type Line } from './source-line.ts';
@@ -14,8 +15,8 @@ import { tidyLine } from './tidy.ts';
 export interface OptionGaps {
   /** The options whose time has no unit. */
   readonly bareTimes?: readonly BareTime[] | undefined;
-  /** The options of `programDefaults` that the text omits, and the line that chooses the program. */
-  readonly unstated?: { readonly options: readonly ProgramOption[]; readonly line: number } | undefined;
+  /** The omitted options whose default depends on the kind of text. */
+  readonly unstated?: Omission | undefined;
 }
 
 export interface Variant extends OptionGaps {
@@ -79,13 +80,21 @@ export class ExperimentBlock {
    * Returns the valid variants. `clusterOf` adds to `problems` if options are invalid. A problem that the `cluster` section does not
    * have by itself is reported at the line of the variant that causes it.
    */
-  variants(base: Options, problems: FileProblem[], clusterOf: (options: Options) => ClusterSetup | undefined): readonly Variant[] {
+  variants(
+    base: Options,
+    kind: TextKind,
+    problems: FileProblem[],
+    clusterOf: (options: Options) => ClusterSetup | undefined,
+  ): readonly Variant[] {
     const known = problems.length;
     const common = clusterOf(base);
     if (this.#rows.size === 0)
-      return common === undefined ? [] : [{ label: '', cluster: common, options: [], parameters: new Map(), ...gapsIn(base, common) }];
+      return common === undefined
+        ? []
+        : [{ label: '', cluster: common, options: [], parameters: new Map(), ...gapsIn(base, common, kind) }];
     const ofBase = problems.splice(known);
     const found = new Set<FileProblem>();
+    const differInDefaults = [...this.#rows.values()].some(({ options }) => decidesDefaults(options.keys()));
     const variants = [...this.#rows].flatMap(([label, { line, options }]) => {
       const parameters = new Map([...options].filter(([key]) => key.startsWith('$')));
       const merged = new Map([...base, ...options].filter(([key]) => !parameters.has(key)));
@@ -94,7 +103,9 @@ export class ExperimentBlock {
         const inherited = ofBase.find((each) => each.line === problem.line && each.code === problem.code);
         found.add(inherited ?? (problem.line === line.number ? problem : { ...problem, line: line.number, column: line.at }));
       }
-      return cluster === undefined ? [] : [{ label, cluster, options: [...options.keys()], parameters, ...gapsIn(merged, cluster) }];
+      if (cluster === undefined) return [];
+      const gaps = gapsIn(merged, cluster, kind, differInDefaults ? line.number : undefined);
+      return [{ label, cluster, options: [...options.keys()], parameters, ...gaps }];
     });
     problems.push(...found);
     return variants;
@@ -136,9 +147,8 @@ export function optionsIn(line: Line): Options {
   return options;
 }
 
-function gapsIn(options: Options, cluster: ClusterSetup): OptionGaps {
+function gapsIn(options: Options, cluster: ClusterSetup, kind: TextKind, variantLine?: number): OptionGaps {
   const bareTimes = bareTimesIn(options);
-  const omitted = programOptions(cluster).filter((option) => !options.has(option));
-  const line = options.get(cluster.etcd ? 'etcd' : 'raftexample')?.number ?? 1;
-  return { ...(bareTimes.length > 0 && { bareTimes }), ...(omitted.length > 0 && { unstated: { options: omitted, line } }) };
+  const unstated = omissionIn(options, cluster, kind, variantLine);
+  return { ...(bareTimes.length > 0 && { bareTimes }), ...(unstated && { unstated }) };
 }

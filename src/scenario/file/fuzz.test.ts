@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
 import { fileProblemText } from '#view/export';
 import { EN } from '#view/text';
-import { loadRunOptions, playScenarioFile, readScenarioFile, readWithAdvice } from '../index.ts';
+import { loadRunOptions, playScenarioFile, readLooseFile, readScenarioFile } from '../index.ts';
 
 const RUNS = Number(process.env.FUZZ_RUNS ?? 600);
 const SEED = Number(process.env.FUZZ_SEED ?? process.env.FLOTILLA_SEED ?? 1);
@@ -35,7 +35,7 @@ test('any text is read, or refused with a position and a sentence', async () => 
   const edits = fc.array(fc.tuple(position, replacement, fc.boolean()), { minLength: 1, maxLength: 6 });
   const property = fc.property(file, edits, (words, changes) => {
     const text = changes.reduce((all, [at, added, replaces]) => all.toSpliced(at % all.length, Number(replaces), added), words).join('');
-    const read = readWithAdvice(text);
+    const read = readLooseFile(text);
     const problems = read.ok ? [] : read.problems;
     expect(read.ok || problems.length > 0).toBe(true);
     for (const problem of problems) {

@@ -88,7 +88,7 @@ describe.each([
 
   test('keeps its run, and names the lines to add', () => {
     expect(switchesOf(fileOf(textOf(ETCD, steps, head)).cluster)).toEqual([false, false, false]);
-    const hint = { en: expect.stringContaining('“faithful: on”, “preVote: on”, “checkQuorum: on”') };
+    const hint = { en: expect.stringContaining('“faithful: on”, “preVote: on” and “checkQuorum: on”') };
     expect(warningsOf(ETCD)).toMatchObject([{ line: 4 + head.length, reason: 'unstated-options', hint }]);
   });
 

@@ -120,12 +120,12 @@ test('a command without effect gets a warning', () => {
   ]);
 });
 
-test('a v1 change that drops a part gets a warning, and runs as it always has', () => {
+test('a v1 change that drops a part fails its file, and runs as it always has', () => {
   const change = (words) => runSteps(`when established: conf-change at leader ${words}`, 'after 1s: expect nodes[1].voters == 4');
   for (const words of ['add 4 add 5 v1', 'add 4 joint-explicit v1']) {
-    expect(change(words)).toMatchObject({ warnings: [{ line: 5, reason: 'legacy-change' }], expectations: [{ ok: true }] });
+    expect(change(words)).toMatchObject({ expectations: [{ line: 5, mistake: 'legacy-change' }, { ok: true }] });
   }
-  expect([change('add 4 v1').warnings, change('add 4 add 5').warnings]).toEqual([[], []]);
+  expect(['add 4 v1', 'add 4 add 5'].map((words) => change(words).expectations.filter(({ mistake }) => mistake))).toEqual([[], []]);
 });
 
 test.each([

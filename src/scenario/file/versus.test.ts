@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { asStoredText, readLooseFile, withOmittedOptions } from '../index.ts';
 import { printScenarioFile } from './print.ts';
 import { readScenarioFile } from './read.ts';
 import { runScenarioFile } from './run.ts';
@@ -40,12 +41,13 @@ test.each([
 
 test.each([
   ['latency 20ms', 'crash 1', []],
-  ['without 2', 'crash 1', ['versus-no-command']],
+  ['without 2', 'crash 1', ['To leave out the last command, write “versus: without 1”.']],
   ['without 1', 'crash 1', []],
-  ['preVote on', 'add-machine', ['versus-many-nodes']],
-])('“%s” with the command “%s” has the warnings %j at its line', (versus, command, reasons) => {
+  ['preVote on', 'add-machine', ['more nodes than a comparison can show']],
+])('“%s” with the command “%s” fails at its line with %j', (versus, command, hints) => {
   const { file } = read(`versus: ${versus}`, 'cluster:', '  voters: 9', 'steps:', `  after 10ms: ${command}`);
-  expect(runScenarioFile(file).warnings).toEqual(reasons.map((reason) => ({ line: 2, frame: 0, reason })));
+  const failures = hints.map((hint) => ({ line: 2, ok: false, mistake: 'no-comparison', hint: { en: expect.stringContaining(hint) } }));
+  expect(runScenarioFile(file)).toMatchObject({ expectations: failures, warnings: [] });
 });
 
 test('a printed file keeps a branch', async () => {
@@ -65,4 +67,41 @@ test.each([
 ])('“%s” fails at its line, because its time has no unit', (versus, corrected) => {
   const { expectations } = runScenarioFile(read(`versus: ${versus}`).file);
   expect(expectations).toMatchObject([{ line: 2, ok: false, hint: { en: expect.stringContaining(corrected) } }]);
+});
+
+const RAFTEXAMPLE = ['raftexample: on'];
+const comparedText = (options, versus, step = 'wait 1ms') =>
+  ['scenario: s', `versus: ${versus}`, 'cluster:', ...options.map((option) => `  ${option}`), 'steps:', `  ${step}`, ''].join('\n');
+
+/** Returns `faithful` of both sides. */
+function sidesOf(source, origin) {
+  const { file } = readScenarioFile(source, origin);
+  const second = readVersus(file.versus, { seed: 1, cluster: file.cluster, acts: [] }).versus.cluster;
+  return [file.cluster, second].map(({ faithful = false }) => faithful);
+}
+
+test.each([
+  [[], 'raftexample on', [false, true], [false, false]],
+  [[], 'raftexample on; faithful off', [false, false], [false, false]],
+  [['faithful: off'], 'raftexample on', [false, false], [false, false]],
+  [RAFTEXAMPLE, 'raftexample off', [true, false], [false, false]],
+  [RAFTEXAMPLE, 'asyncStorageWrites on;', [true, false], [false, false]],
+  [RAFTEXAMPLE, 'preVote on', [true, true], [true, true]],
+  [[...RAFTEXAMPLE, 'asyncStorageWrites: on'], 'asyncStorageWrites off', [false, true], [false, false]],
+])('%j versus “%s” is faithful %j in a loose file, and %j in a stored text', (options, versus, loose, stored) => {
+  const source = comparedText(options, versus);
+  expect([sidesOf(source, 'loose'), sidesOf(source, 'stored')]).toEqual([loose, stored]);
+  expect(sidesOf(asStoredText(source), 'stored')).toEqual(loose);
+  expect(sidesOf(withOmittedOptions(source, 'real'), 'stored')).toEqual(loose);
+});
+
+test('a file with step numbers keeps both runs, and does not fail', () => {
+  const source = comparedText([], 'raftexample on', 'step 5: crash 1');
+  expect(sidesOf(source, 'loose')).toEqual([false, false]);
+  expect(runScenarioFile(readScenarioFile(source, 'loose').file).expectations).toEqual([]);
+});
+
+test('a loose file that can be read only with the earlier defaults says so', () => {
+  const { problems } = readLooseFile(comparedText(RAFTEXAMPLE, 'faithful on'));
+  expect(problems).toMatchObject([{ code: 'versus-no-change', advice: { text: { en: expect.stringContaining('add “faithful: off”') } } }]);
 });

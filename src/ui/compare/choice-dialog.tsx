@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
-import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus } from '#scenario';
+import { type CatalogueRule, comparisonLimit, RULE_CATALOGUE, RULE_GROUPS, readVersus, withOwnDefaults } from '#scenario';
 import type { Branch, Session } from '#session';
 import { fileProblemText } from '#view/export';
 import type { Catalogue } from '#view/text';
@@ -214,10 +214,12 @@ function OwnOptions({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const read = readVersus(typed, session.scenario());
+    const scenario = session.scenario();
+    const versus = withOwnDefaults(typed.trim(), scenario.cluster);
+    const read = readVersus(versus, scenario);
     if (!read.ok) return setProblem(fileProblemText(text, read.problem));
     onClose();
-    void openComparison(session, text, typed.trim());
+    void openComparison(session, text, versus);
   };
   return (
     <form className={styles.own} onSubmit={submit}>

@@ -22,7 +22,7 @@ interface Problem {
 
 type Translated = Readonly<Record<Language, string>>;
 type Pitfall = keyof FileErrors['pitfall'];
-type WarningReason = CommandNote | Pitfall | 'legacy-change' | 'unstated-options' | 'at-limit' | 'versus-no-command' | 'versus-many-nodes';
+type WarningReason = CommandNote | Pitfall | 'legacy-change' | 'unstated-options' | 'at-limit';
 
 interface Diagnosis {
   readonly actual?: Translated;
@@ -59,8 +59,17 @@ function withDiagnosis({ screen, language }: Catalogue, sentence: string, { actu
   return screen.sentences([sentence, ...[actual, hint].flatMap((part) => part?.[language] ?? [])]);
 }
 
-export function failedExpectationText(text: Catalogue, failure: Diagnosis & { readonly text: string; readonly frame: number }): string {
-  return withDiagnosis(text, text.exports.file.unmet(failure.text, failure.frame), failure);
+interface Failure extends Diagnosis {
+  readonly text: string;
+  readonly frame: number;
+  readonly mistake?: string;
+}
+
+/** A mistake that was found before the run began names no step, because its hint says all. */
+export function failedExpectationText(text: Catalogue, failure: Failure): string {
+  const { mistake, frame, actual, hint } = failure;
+  if (mistake !== undefined && frame === 0 && actual === undefined && hint !== undefined) return hint[text.language];
+  return withDiagnosis(text, text.exports.file.unmet(failure.text, frame), failure);
 }
 
 export function fileTroubleText(
@@ -79,8 +88,6 @@ function warningReason({ events, language, manual }: Catalogue, reason: WarningR
   const errors = FILE_ERRORS[language];
   if (reason === 'at-limit') return manual.atLimit(LIMITS.deliveries, LIMITS.timerEvents);
   if (reason === 'unstated-options') return errors.unstatedOptions;
-  if (reason === 'versus-no-command') return errors.versusNoCommand;
-  if (reason === 'versus-many-nodes') return errors.problem['not-comparable']('many-nodes');
   if (reason === 'legacy-change') return errors.legacyChange;
   const isPitfall = (each: string): each is Pitfall => Object.hasOwn(errors.pitfall, each);
   return isPitfall(reason) ? errors.pitfall[reason] : events.note[reason];

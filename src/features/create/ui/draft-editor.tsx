@@ -1,11 +1,12 @@
 /** An open draft: its scenes and questions, and the same lesson as source text. */
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type FocusEventHandler, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useRoute } from '#page/route.ts';
 import { oneOf, preference } from '#page/storage.ts';
-import { BOOKMARKS_KEPT, type Outline, readScenarioFile, withTitle } from '#scenario';
+import { BOOKMARKS_KEPT, type Outline, readScenarioFile, type ScenarioFile, withTitle } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import type { CodeEditorHandle } from '#ui/controls/editor/code-editor.tsx';
+import { useOmittedOptions } from '#ui/controls/editor/omitted-options.tsx';
 import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { lazy } from '#ui/controls/loading/lazy.ts';
@@ -54,6 +55,15 @@ function usePane(hasNoForm: boolean): readonly [Pane, (pane: Pane) => void] {
   return [pane === 'both' && !isDesktop ? 'cards' : pane, choose];
 }
 
+function useOmittedInDraft({ source, change }: DraftState, analysis: Analysis | undefined): ReturnType<typeof useOmittedOptions> {
+  const [opened] = useState(source);
+  const played = useRef<ScenarioFile>(undefined);
+  if (analysis?.source === opened) played.current = analysis.played.run?.file;
+  const omitted = useOmittedOptions({ opened, played: played.current, source, onChange: change });
+  // The question says how the text runs, which is known only once it has played.
+  return analysis === undefined ? { ...omitted, question: null } : omitted;
+}
+
 /** `isCut`: the draft has just been made from a run with more scenes than it can hold. */
 export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut: boolean }) {
   const text = useWords(CREATE_WORDS);
@@ -71,6 +81,7 @@ export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut
   const isChallenge = analysis?.played.run?.start !== undefined;
   const [pane, setPane] = usePane(isChallenge || (hasError && outline === undefined));
   const panes = useIsDesktop() ? PANES : PANES.filter((each) => each !== 'both');
+  const omitted = useOmittedInDraft(draft, analysis);
   const editor = useRef<CodeEditorHandle>(null);
   const goTo = ({ line, column }: Finding) => {
     if (pane === 'cards') setPane('text');
@@ -80,7 +91,7 @@ export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut
     <ScreenAside label={words.label} className={styles.panel} isNarrow={pane !== 'both'}>
       <div className={styles.column} data-density="roomy" data-pane={pane}>
         <BackToPart source={draft.source} />
-        <TitleField draft={draft} />
+        <TitleField draft={draft} onBlur={omitted.onBlur} />
         <div className={styles.tabs} data-density="dense">
           <Segmented
             label={words.panes.label}
@@ -97,6 +108,7 @@ export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut
             {words.unreadable}
           </p>
         )}
+        {omitted.question}
         {isChallenge && <Note>{words.challengeAbout}</Note>}
         <div className={styles.panes}>
           <div className={styles.cardsPane}>
@@ -111,22 +123,30 @@ export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut
               value={draft.source}
               findings={analysis?.source === draft.source ? findings : undefined}
               onChange={(value) => draft.change(value, 'typing')}
+              onBlur={omitted.onBlur}
             />
           </div>
         </div>
-        <ul className={styles.findings} aria-label={words.findings} aria-live="polite">
-          {findings.slice(0, FINDINGS_SHOWN).map((finding) => (
-            <li key={`${finding.line} ${finding.message}`}>
-              <button type="button" data-severity={finding.severity} onClick={() => goTo(finding)}>
-                {text.exports.file.line(finding.line, finding.message)}
-              </button>
-            </li>
-          ))}
-        </ul>
+        <FindingList findings={findings} onGo={goTo} />
         <Foot draft={draft} analysis={analysis} />
         <StoredWork />
       </div>
     </ScreenAside>
+  );
+}
+
+function FindingList({ findings, onGo }: { readonly findings: readonly Finding[]; readonly onGo: (finding: Finding) => void }): ReactNode {
+  const { create: words, exports } = useWords(CREATE_WORDS);
+  return (
+    <ul className={styles.findings} aria-label={words.findings} aria-live="polite">
+      {findings.slice(0, FINDINGS_SHOWN).map((finding) => (
+        <li key={`${finding.line} ${finding.message}`}>
+          <button type="button" data-severity={finding.severity} onClick={() => onGo(finding)}>
+            {exports.file.line(finding.line, finding.message)}
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -142,7 +162,12 @@ function SaveStatus({ draft: { isSaved, isDeleted } }: { readonly draft: DraftSt
   );
 }
 
-function TitleField({ draft: { source, change } }: { readonly draft: DraftState }): ReactNode {
+interface TitleFieldProps {
+  readonly draft: DraftState;
+  readonly onBlur: FocusEventHandler;
+}
+
+function TitleField({ draft: { source, change }, onBlur }: TitleFieldProps): ReactNode {
   const { create: words } = useWords(CREATE_WORDS);
   // While the author types, the field keeps spaces and an empty text, which the file does not.
   const [typed, setTyped] = useState<{ readonly text: string; readonly source: string }>();
@@ -159,7 +184,10 @@ function TitleField({ draft: { source, change } }: { readonly draft: DraftState 
       placeholder={words.askTitle}
       value={typed?.source === source ? typed.text : title}
       maxLength={80}
-      onBlur={() => setTyped(undefined)}
+      onBlur={(event) => {
+        setTyped(undefined);
+        onBlur(event);
+      }}
       onChange={({ target: { value } }) => {
         const titled = value.trim() === '' ? source : withTitle(source, value);
         setTyped({ text: value, source: titled });

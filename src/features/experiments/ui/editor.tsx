@@ -3,12 +3,13 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { currentRoute, setRouteParameters, useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
-import { packExperiment, readExperiment, unpackExperiment } from '#scenario';
+import { type FileProblem, mistakesInText, packExperiment, readExperiment, unpackExperiment } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
+import { useOmittedOptions } from '#ui/controls/editor/omitted-options.tsx';
 import { type Finding, RaftEditor } from '#ui/controls/editor/raft-editor.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { fileProblemText } from '#view/export';
+import { failedExpectationText, fileProblemText } from '#view/export';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import styles from './experiments.module.css';
 import { launch, pick } from './launch.ts';
@@ -37,6 +38,21 @@ function SavedState({ id, source }: { readonly id: string | undefined; readonly 
   return savedExperiments.isSaved(id) ? words.kept : words.notKept;
 }
 
+/** `problems` keep the text from running. The findings also mark its mistakes, which do not. */
+function useFindings(source: string): { readonly problems: readonly FileProblem[]; readonly findings: readonly Finding[] } {
+  const text = useWords(EXPERIMENT_WORDS);
+  return useMemo(() => {
+    const read = readExperiment(source);
+    const problems = read.ok ? [] : read.problems;
+    const mistakes = read.ok ? mistakesInText(read.file) : [];
+    const findings = [
+      ...problems.map((each): Finding => ({ ...each, severity: 'error', message: fileProblemText(text, each) })),
+      ...mistakes.map((each): Finding => ({ line: each.line, severity: 'error', message: failedExpectationText(text, each) })),
+    ];
+    return { problems, findings };
+  }, [source, text]);
+}
+
 /** `source` is the text that the plot shows. */
 export function Editor({ source }: { readonly source: string }): ReactNode {
   const text = useWords(EXPERIMENT_WORDS);
@@ -61,14 +77,12 @@ export function Editor({ source }: { readonly source: string }): ReactNode {
     Object.assign(stored.current, { draft: packed, writtenAt: performance.now() });
     setRouteParameters({ draft: packed });
   };
-  const problems = useMemo(() => {
-    const read = readExperiment(value);
-    return read.ok ? [] : read.problems;
-  }, [value]);
-  const findings = useMemo(
-    () => problems.map((each): Finding => ({ ...each, severity: 'error', message: fileProblemText(text, each) })),
-    [problems, text],
-  );
+  const change = (edited: string): void => {
+    setValue(edited);
+    void store(edited);
+  };
+  const omitted = useOmittedOptions({ opened: source, source: value, onChange: change });
+  const { problems, findings } = useFindings(value);
   const root = useRef<HTMLDivElement>(null);
   // On a phone the editor stands below the plot.
   useEffect(() => void root.current?.scrollIntoView({ block: 'nearest' }), []);
@@ -89,16 +103,8 @@ export function Editor({ source }: { readonly source: string }): ReactNode {
           <ManualLink page="experiments">{text.experiments.details}</ManualLink>
         </span>
       </div>
-      <RaftEditor
-        ref={null}
-        label={text.experiments.source}
-        value={value}
-        findings={findings}
-        onChange={(edited) => {
-          setValue(edited);
-          void store(edited);
-        }}
-      />
+      {omitted.question}
+      <RaftEditor ref={null} label={text.experiments.source} value={value} findings={findings} onChange={change} onBlur={omitted.onBlur} />
       <Problem problems={problems} />
     </div>
   );

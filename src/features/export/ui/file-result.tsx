@@ -44,7 +44,8 @@ export function Status({ problems, file, run, findings, onGo }: StatusProps): Re
   useEffect(() => {
     if (run !== undefined) box.current?.scrollIntoView({ block: 'nearest' });
   }, [run]);
-  const ofText = file === undefined ? words.problems(problems.length) : words.good(file.steps.length);
+  const faultyLines = file === undefined ? problems.length : new Set(findings.map(({ line }) => line)).size;
+  const ofText = file === undefined || faultyLines > 0 ? words.problems(faultyLines) : words.good(file.steps.length);
   return (
     <div ref={box} className={styles.problems}>
       <p id="export-lint" role="status" data-bad={findings.length > 0}>

@@ -59,7 +59,6 @@ test.each([
 });
 
 test.each([
-  ['crash follower; restart follower', 'went to node 3. “follower” is chosen again'],
   ['let g = follower', '“f” and “g” are both node 2'],
   ['partition old follower follower | rest', 'both node 2'],
   ['partition old', '“partition old | rest”'],

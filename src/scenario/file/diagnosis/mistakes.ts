@@ -1,8 +1,7 @@
 /** The failed checks for valid steps that keep a file from checking what it says. */
-import type { NodeId } from '#raft';
-import type { Frame } from '#sim';
+import { type NodeRef, writeNode } from '../line.ts';
 import type { FileStep } from '../read.ts';
-import type { Expectation } from '../run-result.ts';
+import type { Expectation, Mistake } from '../run-result.ts';
 import { inBothLanguages, type Phrase } from './text/index.ts';
 
 /** Returns the checks in the order of their lines. An expectation does not count as passed if its own line has a mistake. */
@@ -12,17 +11,56 @@ export function withMistakes(expectations: readonly Expectation[], mistakes: rea
   return [...kept, ...mistakes].sort((a, b) => a.line - b.line);
 }
 
-/** `corrected` is the step with `for` in place of `within` or `by`. */
-export function safeWithin({ line, text }: FileStep, corrected: string, { number, time }: Frame): Expectation {
-  const hint = inBothLanguages((words) => words.safeAtOnce(corrected));
-  return { line, text, ok: false, frame: number, time, mistake: 'safe-within', hint };
+/** A mistake of a step, apart from the place in the run at which it was found. */
+export type StepMistake = Omit<Expectation, 'frame' | 'time'>;
+
+function mistakeOf({ line, text }: FileStep, mistake: Mistake, hint: Phrase): StepMistake {
+  return { line, text, ok: false, mistake, hint: inBothLanguages(hint) };
 }
 
-/** A word such as `follower2` was read as the first follower, which is node `id`. `isDefined` says whether a `let` step defines a word. */
-export function misreadFollower(step: FileStep, word: string, id: NodeId, frame: Frame, isDefined: (name: string) => boolean): Expectation {
-  const actual = inBothLanguages((words) => words.misread(word, id));
-  const hint = inBothLanguages(correctionOf(step.text, word, isDefined));
-  return { line: step.line, text: step.text, ok: false, frame: frame.number, time: frame.time, mistake: 'follower-prefix', actual, hint };
+/** Returns the text of an expectation with another word before its time. */
+export function withLimit({ text }: FileStep, keyword: 'for' | 'within'): string {
+  return text.replace(/\w+(?=\s+\S+$)/, keyword);
+}
+
+/** Matches an expectation that spells out `safe`. */
+const NO_VIOLATIONS = /expect\s+violations\s*(?:==\s*0|<\s*1)\s+(?:within|by)\s/;
+
+export function waitsForSafety({ text, action }: FileStep): boolean {
+  if (action.type !== 'expect' || action.by === undefined || action.throughout) return false;
+  return action.claim.subject?.keyword === 'safe' || NO_VIOLATIONS.test(text);
+}
+
+export function safeWithin(step: FileStep): StepMistake {
+  return mistakeOf(step, 'safe-within', (words) => words.safeAtOnce(withLimit(step, 'for')));
+}
+
+export function passedDeadline(step: FileStep): StepMistake {
+  return mistakeOf(step, 'passed-deadline', (words) => words.deadlinePassed(withLimit(step, 'within')));
+}
+
+export function otherTerm(step: FileStep): StepMistake {
+  const withSign = (sign: string): string => step.text.replace(/expect\s+term/, `$& ${sign}`);
+  return mistakeOf(step, 'other-term', (words) => words.atLeastTerm(withSign('=='), withSign('>=')));
+}
+
+export function legacyChange(step: FileStep): StepMistake {
+  return mistakeOf(step, 'legacy-change', (words) => words.oneChangeOnly(step.text.replace(/\s+v1$/, '')));
+}
+
+/** `role` is how the step names its node. */
+export function runningRole(step: FileStep, role: NodeRef): StepMistake {
+  const corrected = step.text.replace(/\b(?:leader|follower\w*(?:\(\s*\d+\s*\))?)(?=[^:]*$)/, 'chosen');
+  return mistakeOf(step, 'running-role', (words) => words.nameFirst(writeNode(role), corrected));
+}
+
+export function isRole({ type }: NodeRef): boolean {
+  return type === 'leader' || type === 'follower';
+}
+
+/** A word such as `follower2` was read as the first follower. `isDefined` says whether a `let` step defines a word. */
+export function misreadFollower(step: FileStep, word: string, isDefined: (name: string) => boolean): StepMistake {
+  return mistakeOf(step, 'follower-prefix', correctionOf(step.text, word, isDefined));
 }
 
 /** Matches a quoted text, or else a word that only begins with `follower` and is not the key of a request. */

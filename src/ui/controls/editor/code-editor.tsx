@@ -10,7 +10,7 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { Annotation, Compartment, EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
-import { type Ref, useImperativeHandle, useLayoutEffect, useRef } from 'react';
+import { type FocusEventHandler, type Ref, useImperativeHandle, useLayoutEffect, useRef } from 'react';
 import { reveal } from '../offer-focus.ts';
 import styles from './code-editor.module.css';
 import { recallEditor, rememberEditor } from './editor-memory.ts';
@@ -28,6 +28,7 @@ interface CodeEditorProps {
   readonly value: string;
   /** Called for the user's edits, but not when `value` changes. */
   readonly onChange?: (value: string) => void;
+  readonly onBlur?: FocusEventHandler | undefined;
   /** The accessible name. */
   readonly label: string;
   /** Names the document, whose cursor and undo history outlast the editor. It is read once, and the default is the label. */
@@ -68,6 +69,7 @@ const BASE: Extension = [
 export function CodeEditor({
   value,
   onChange,
+  onBlur,
   label,
   name = label,
   extensions = NO_EXTENSIONS,
@@ -120,7 +122,8 @@ export function CodeEditor({
     [],
   );
 
-  return <div ref={host} className={`${styles.editor} ${className}`} data-code-editor="" translate="no" />;
+  // biome-ignore lint/a11y/noStaticElementInteractions: the event comes from the text field in the shadow root.
+  return <div ref={host} className={`${styles.editor} ${className}`} data-code-editor="" translate="no" onBlur={onBlur} />;
 }
 
 function scrollToLine(view: EditorView, line: number): void {

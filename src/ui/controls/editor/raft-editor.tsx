@@ -5,7 +5,7 @@ import { StreamLanguage, type StringStream } from '@codemirror/language';
 import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin } from '@codemirror/view';
-import { type Ref, useEffect, useMemo, useState } from 'react';
+import { type FocusEventHandler, type Ref, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../feature-text.ts';
 import { CodeEditor, type CodeEditorHandle } from './code-editor.tsx';
 import styles from './raft-editor.module.css';
@@ -30,10 +30,11 @@ interface RaftEditorProps {
   /** Undefined while those of `value` are not known yet; the marks then stay. */
   readonly findings: readonly Finding[] | undefined;
   readonly onChange: (value: string) => void;
+  readonly onBlur?: FocusEventHandler;
   readonly ref: Ref<CodeEditorHandle>;
 }
 
-export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditorProps) {
+export function RaftEditor({ label, value, findings, onChange, onBlur, ref }: RaftEditorProps) {
   const { exports, syntax } = useWords(EDITOR_WORDS);
   const [help, setHelp] = useState<Help>();
   const [view, setView] = useState<EditorView>();
@@ -65,7 +66,15 @@ export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditor
   }, [view, findings]);
   return (
     <>
-      <CodeEditor ref={ref} className={styles.editor} label={label} value={value} extensions={extensions} onChange={onChange} />
+      <CodeEditor
+        ref={ref}
+        className={styles.editor}
+        label={label}
+        value={value}
+        extensions={extensions}
+        onChange={onChange}
+        onBlur={onBlur}
+      />
       <p className={styles.help}>
         {help && <code>{help.example}</code>} {help?.meaning(syntax) ?? exports.file.editorHint}
       </p>

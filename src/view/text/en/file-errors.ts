@@ -146,7 +146,6 @@ export const FILE_ERRORS_EN = {
   },
   unstatedOptions:
     'This cluster does not behave like the real program. In a lesson, an experiment or a file with step numbers, an omitted option stays off, so that stored files keep their runs.',
-  versusNoCommand: 'The command to leave out does not exist, so there is no comparison.',
   legacyChange: 'Only the first change is proposed, without joint consensus: a v1 entry holds no more. Remove “v1” to propose all of it.',
   refusal: {
     least: (option: string, least: string) => `The minimum for “${option}” is ${least}.`,

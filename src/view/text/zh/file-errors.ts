@@ -140,7 +140,6 @@ export const FILE_ERRORS_ZH: FileErrors = {
     'misses-write': '这条 AppendEntries 是较早发出的，不包含这次写入。请在写入之前（如有“manual on”，也在它之前）写“when agreed: wait”。',
   },
   unstatedOptions: '此集群的行为与真实程序不同。在课程、实验或带有步骤编号的文件中，省略的选项保持关闭，以便已保存的文件保持原有的运行。',
-  versusNoCommand: '要去掉的命令不存在，因此无法比较。',
   legacyChange: '只提议了第一项变更，且不使用联合共识：v1 条目只能容纳这些。去掉“v1”即可提议全部内容。',
   refusal: {
     least: (option, least) => `“${option}”的最小值是 ${least}。`,

@@ -16,6 +16,8 @@ const ROLES: Readonly<Record<Role, string>> = {
   stopped: '已停止',
 };
 
+const quoted = (texts: readonly string[]): string => texts.map((text) => `“${text}”`).join('、');
+
 const FOLLOWER_PREFIX = '凡是以“follower”开头的词都表示第一个跟随者。';
 
 export const DIAGNOSIS_ZH: DiagnosisWords = {
@@ -67,8 +69,25 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
   safeAtOnce: (line) => `运行此刻已经是安全的，因此这一步不会推进时间，也不会检查之后的情况。请写“${line}”。`,
   missingUnit: (asMicros, asMillis) =>
     `没有单位的时间表示微秒。${asMillis === undefined ? '' : `要表示毫秒，请写“${asMillis}”。`}要保留此次运行，请写“${asMicros}”。`,
-  stateOptions: (lines) =>
-    `要得到真实的行为，请在“cluster”下添加${lines.map((line) => `“${line}”`).join('、')}。要保留此次运行，请把“on”写成“off”。`,
+  leftOff: (options) => `文件没有设置${quoted(options)}，而在课程、实验或带有步骤编号的文件中，省略的选项保持关闭。`,
+  stateOptions: (real, earlier, isInline) =>
+    isInline
+      ? `要得到真实的行为，请在这一行的选项中添加“${real.join('; ')}”。要保留此次运行，请添加“${earlier.join('; ')}”。`
+      : `要得到真实的行为，请在“cluster”下添加${quoted(real)}。要保留此次运行，请添加${quoted(earlier)}。`,
+  needsEarlierDefaults: (lines) =>
+    `这只有在 Flotilla 2.0.0 之前的默认值下才能成立，而那些默认值与真实程序不同。要使用它们，请在“cluster”下添加${quoted(lines)}。`,
+  beganAt: (time) => `这一步从 ${time} 开始。`,
+  deadlinePassed: (line) => `“by”从运行开始时计时，因此这个期限已经过了。要从上一步开始计时，请写“${line}”。`,
+  termIs: (term) => `任期已经到了 ${term}。`,
+  atLeastTerm: (exact, atLeast) =>
+    `这个条件表示“至少”，因此在更大的任期中仍然成立。要求恰好是该任期，请写“${exact}”；允许更大的任期，请写“${atLeast}”。`,
+  oneChangeOnly: (line) => `v1 条目只能容纳一项变更，且不使用联合共识，因此其余内容被丢弃。要提议全部内容，请写“${line}”。`,
+  wentToRunning: (id) => `这条命令发给了正在运行的节点 ${id}，因此没有效果。`,
+  noSuchCommand: (count) =>
+    count === 0
+      ? '此次运行没有可去掉的命令，因此无法比较。请添加一条命令，或删除这一行。'
+      : `此次运行只有 ${count} 条命令，因此无法比较。要去掉最后一条命令，请写“versus: without ${count}”。`,
+  tooManyToCompare: '这些步骤添加的节点超出了比较所能显示的数量，因此无法比较。请少添加一些节点，或删除这一行。',
 
   target: (id) => `这条命令发给了节点 ${id}。`,
   sentences: (sentences) => sentences.join(''),

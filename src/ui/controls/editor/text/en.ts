@@ -1,4 +1,6 @@
-/** English: the meaning of each word of a scenario file. */
+/** English: the meaning of each word of a scenario file, and the question about omitted options. */
+import { listed } from '#common';
+
 export const SYNTAX_EN = {
   key: {
     scenario: 'The name.',
@@ -125,3 +127,16 @@ export const SYNTAX_EN = {
 };
 
 export type SyntaxWords = typeof SYNTAX_EN;
+
+export const OMITTED_EN = {
+  label: 'Omitted options',
+  question: (options: readonly string[], areOn: boolean): string => {
+    const [they, are] = options.length === 1 ? ['it', 'is'] : ['they', 'are'];
+    const history = `The real program has ${options.length === 1 ? 'this option' : 'these options'} on, but before Flotilla 2.0.0 the default was off.`;
+    return `This text does not set ${listed(options.map((option) => `“${option}”`))}. ${history} At the moment ${they} ${are} ${areOn ? 'on' : 'off'}. How should the text run?`;
+  },
+  real: 'As the real program',
+  earlier: 'As it ran before',
+};
+
+export type OmittedWords = typeof OMITTED_EN;

@@ -1,5 +1,5 @@
 /** Chinese: the meaning of each word of a scenario file. */
-import type { SyntaxWords } from './en.ts';
+import type { OmittedWords, SyntaxWords } from './en.ts';
 
 export const SYNTAX_ZH: SyntaxWords = {
   key: {
@@ -124,4 +124,12 @@ export const SYNTAX_ZH: SyntaxWords = {
     entry: '未来的领导者全部（safe）、部分（open）或都不（lost）含有该条目。',
     logs: '这些日志可能出现；反之写“logs impossible”。',
   },
+};
+
+export const OMITTED_ZH: OmittedWords = {
+  label: '省略的选项',
+  question: (options, areOn) =>
+    `这段文本没有设置${options.map((option) => `“${option}”`).join('、')}。真实程序会开启${options.length === 1 ? '该选项' : '这些选项'}，但在 Flotilla 2.0.0 之前默认是关闭的。目前的状态是${areOn ? '开启' : '关闭'}。这段文本应当如何运行？`,
+  real: '与真实程序一致',
+  earlier: '与以前的运行一致',
 };
