@@ -1,11 +1,10 @@
 /**
- * The engines that can be driven here beside Chromium: a stock Firefox by Playwright, over WebDriver BiDi; WebKitGTK by its own WebDriver.
+ * The engines that can be driven here beside Chromium: a stock Firefox by Puppeteer, over WebDriver BiDi; WebKitGTK by its own WebDriver.
  * Each gives the same `Screen`, so that a journey is written once.
  */
-import { firefox } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { findFirefox, findWebKit } from '../../scripts/testing/find-engines.mjs';
-import { openPlaywright } from './playwright.ts';
+import { firefoxScreen, launchFirefox } from './firefox.ts';
 import { openWebKit } from './webkit.ts';
 
 export type Role = 'button' | 'tab' | 'textbox';
@@ -66,7 +65,7 @@ function stockFirefox(): Engine | undefined {
   if (executablePath === undefined) return undefined;
   // The driver's scripts count as a gesture, so Present can enter full screen. By default, that would shrink the page to 1366x768.
   const env = { ...process.env, MOZ_HEADLESS_WIDTH: '1920', MOZ_HEADLESS_HEIGHT: '1080' };
-  return { name: 'Firefox', open: async () => openPlaywright(await firefox.launch({ channel: 'moz-firefox', executablePath, env })) };
+  return { name: 'Firefox', open: async () => firefoxScreen(await launchFirefox(executablePath, { env })) };
 }
 
 function webKit(): Engine | undefined {

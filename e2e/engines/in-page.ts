@@ -1,8 +1,11 @@
 /** What drivers ask the page itself: these run in it, so they know nothing from here. */
-import type { Marks, Place } from './engines.ts';
+import type { Marks, Place, Role } from './engines.ts';
 
 /** How a note of a breach begins. */
 export const BREACH = 'The page failed or broke its policy: ';
+
+/** The selector of the elements that may have each role. */
+export const CANDIDATES: Record<Role, string> = { button: 'button, [role=button]', tab: '[role=tab]', textbox: 'input, textarea' };
 
 export function marksOfThisPage(): Marks {
   const { settled = '', frame = '', hash = '' } = document.querySelector<HTMLElement>('[data-settled]')?.dataset ?? {};

@@ -5,7 +5,15 @@ import { Builder, Capabilities, error, Key, type WebDriver, type WebElement } fr
 import { freePort } from '../../src/free-port.testkit.ts';
 import { startXServer, tied } from '../support/x-server.ts';
 import type { Role, Screen } from './engines.ts';
-import { BREACH, breachesOfThisPage, candidatesOfThisPage, marksOfThisPage, noteBreaches, placesInThisPage } from './in-page.ts';
+import {
+  BREACH,
+  breachesOfThisPage,
+  CANDIDATES,
+  candidatesOfThisPage,
+  marksOfThisPage,
+  noteBreaches,
+  placesInThisPage,
+} from './in-page.ts';
 
 /** Milliseconds that the driver has to answer for the first time. */
 const TIME_TO_START = 10_000;
@@ -58,8 +66,6 @@ async function answering(url: string): Promise<void> {
     }
   }
 }
-
-const CANDIDATES: Record<Role, string> = { button: 'button, [role=button]', tab: '[role=tab]', textbox: 'input, textarea' };
 
 /** A control that was drawn anew between two questions about it, or that something passes over. */
 const PASSING = [error.StaleElementReferenceError, error.ElementClickInterceptedError, error.ElementNotInteractableError];

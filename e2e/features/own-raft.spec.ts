@@ -1,8 +1,9 @@
 /** Write your own Raft in the page: editing, Check, Run, links and drafts; also offline and in Firefox. */
 import { readFileSync } from 'node:fs';
-import { firefox } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
+import { byRole, firefoxScreen, launchFirefox } from '../engines/firefox.ts';
+import { Journey } from '../engines/journey.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header, lab, transport } from '../support/controls.ts';
 import { StaticSite } from '../support/static-site.ts';
@@ -10,6 +11,7 @@ import { expect, type Page, test } from '../support/test.ts';
 
 const REFERENCE = readFileSync(new URL('../../src/features/own-raft/programs/reference.txt', import.meta.url), 'utf8');
 const VOTES_TWICE = REFERENCE.replace('isCurrent && isFree', 'isCurrent');
+const LOST_ENTRIES = 'A follower deletes entries only from the first one that conflicts';
 const SLOW = { timeout: 120_000 };
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -30,7 +32,7 @@ async function write(page: Page, source: string): Promise<void> {
 async function checkAndRunExercise(page: Page): Promise<void> {
   await page.getByRole('combobox', { name: 'Program' }).selectOption('lost-entries');
   await button(page, 'Check').click();
-  await expect(verdict(page)).toContainText('A follower deletes entries only from the first one that conflicts', SLOW);
+  await expect(verdict(page)).toContainText(LOST_ENTRIES, SLOW);
   await button(page, 'Run').click();
   await expect(verdict(page)).toBeHidden(SLOW);
   for (const key of '+++') await page.keyboard.press(key);
@@ -207,19 +209,28 @@ test.describe('with the service worker', () => {
   });
 });
 
-test('Check and Run work in Firefox', async ({ baseURL }) => {
+test('Check and Run work in Firefox', async () => {
   const executablePath = findFirefox();
   // biome-ignore lint/suspicious/noSkippedTests: Firefox is optional, except in CI.
   test.skip(executablePath === undefined && !process.env.CI, 'Firefox is not installed; try npm test -- --install-engines.');
   expect(executablePath, 'CI must test in Firefox').toBeDefined();
-  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath });
+  const page = await launchFirefox(executablePath);
+  const screen = firefoxScreen(page);
+  const textOf = async (role: string, name: string) => (await page.$(byRole(role, name)))?.evaluate((element) => element.textContent);
   try {
-    const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
-    await open(page, new URL('./', baseURL).href);
-    await expect(editor(page)).toContainText('Begin here', SLOW);
-    await checkAndRunExercise(page);
+    const journey = new Journey(screen);
+    await journey.open('', '?tab=own-raft');
+    // The editor is in a shadow root.
+    await page.waitForSelector('>>> [aria-label="Code of your Raft"] ::-p-text(Begin here)');
+    await page.locator(byRole('combobox', 'Program')).fill('lost-entries');
+    await journey.click('button', /^Check$/);
+    await expect.poll(() => textOf('region', 'What went wrong'), SLOW).toContain(LOST_ENTRIES);
+    await journey.click('button', /^Run$/);
+    await expect.poll(() => textOf('region', 'What went wrong'), SLOW).toBeUndefined();
+    await journey.hurry();
+    await expect.poll(() => screen.nameOf('button', /^Node \d+, leader/), SLOW).toBeDefined();
   } finally {
-    await browser.close();
+    await screen.close();
   }
 });
 

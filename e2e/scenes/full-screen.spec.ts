@@ -1,10 +1,11 @@
 /** Present in a real window with real key presses. In full screen the browser handles Esc itself, which synthetic key events do not show. */
 import { execFileSync } from 'node:child_process';
-import { firefox } from 'playwright/test';
+import { EN } from '#view/text';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
 import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
+import { byRole, launchFirefox } from '../engines/firefox.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { presenter } from '../support/controls.ts';
 import { chromium, expect, test } from '../support/test.ts';
@@ -99,11 +100,10 @@ test('Firefox stays in full screen when progress is saved and when Esc closes a 
   const server = await startXServer(XVFB);
   const env = { ...process.env, DISPLAY: server.display, WAYLAND_DISPLAY: '' };
   const windowManager = tied(OPENBOX, [], env);
-  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, headless: false, env });
+  const page = await launchFirefox(executablePath, { headless: false, defaultViewport: null, env });
   try {
-    const page = await browser.newPage({ viewport: null });
     await page.goto(`${baseURL}#?lesson=lessons/02-election`);
-    await expect(page.locator('[data-settled="true"]')).toBeVisible({ timeout: 60_000 });
+    await page.waitForSelector('[data-settled="true"]', { visible: true });
     await page.evaluate(() => {
       const persist = navigator.storage.persist.bind(navigator.storage);
       navigator.storage.persist = () => Object.assign(window, { hasAsked: true }) && persist();
@@ -116,20 +116,20 @@ test('Firefox stays in full screen when progress is saved and when Esc closes a 
 
     xdotool('key', 'p');
     await expect.poll(state).toEqual({ isFullScreen: true, hasAsked: false });
-    await expect(presenter(page).slide).toBeVisible();
+    await page.waitForSelector(byRole('region', EN.present.label), { visible: true });
     const before = await progress();
     xdotool('key', 'Next');
     await expect.poll(progress).not.toBe(before);
     xdotool('key', 'q');
-    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.waitForSelector('aria/[role="dialog"]', { visible: true });
     xdotool('key', 'Escape');
-    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await page.waitForSelector('aria/[role="dialog"]', { hidden: true });
     expect(await state()).toEqual({ isFullScreen: true, hasAsked: false });
 
     xdotool('key', 'Escape');
     await expect.poll(state).toEqual({ isFullScreen: false, hasAsked: true });
   } finally {
-    await browser.close();
+    await page.browser().close();
     await windowManager.end();
     await server.end();
   }

@@ -17,7 +17,7 @@ type Control = readonly [role: Parameters<Page['getByRole']>[0], name: string | 
 const { course, newCluster, present, screen, share } = EN;
 const { top } = screen;
 
-const startingWith = (text: string): RegExp => new RegExp(`^${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}`);
+const startingWith = (text: string): RegExp => new RegExp(`^${RegExp.escape(text)}`);
 
 /** Returns a function that locates the controls within a page, a frame or an element. */
 function group<Key extends string>(controls: Record<Key, Control>): (scope: Scope) => Record<Key, Locator> {

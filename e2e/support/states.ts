@@ -18,7 +18,7 @@ export async function catalogueOf(language: Language): Promise<Catalogue> {
 /** A sentence of the catalogue, whatever stands in its place for a name. */
 function saying(sentence: (name: string) => string): RegExp {
   const around = sentence('\n').split('\n');
-  return new RegExp(`^${around.map((words) => words.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('.*')}`);
+  return new RegExp(`^${around.map((words) => RegExp.escape(words)).join('.*')}`);
 }
 
 class Walk {

@@ -10,20 +10,17 @@ import {
   // biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
   test as base,
   type Page,
-  type Request,
   type TestInfo,
 } from 'playwright/test';
 import { transport } from './controls.ts';
 import { ReusedTab } from './reused-tab.ts';
+import { complaints, watchContext } from './watch.ts';
 
 export { type BrowserContext, chromium, type Locator, type Page } from 'playwright/test';
 export { expect, OFTEN } from './expect.ts';
-
-/** A name that tests map to loopback. Browsers do not treat it as a secure context. */
-export const INSECURE_HOST = 'classroom.test';
+export { INSECURE_HOST } from './watch.ts';
 
 /** Of the test that is running. */
-const complaints: string[] = [];
 const expectedErrors: string[] = [];
 let isSavingData = true;
 
@@ -81,7 +78,7 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
   watched: [
     async ({ browser, playwright }, use) => {
       await watchBrowser(browser);
-      for (const type of [playwright.chromium, playwright.firefox]) watchLaunches(type);
+      watchLaunches(playwright.chromium);
       await use(null);
     },
     { scope: 'worker', auto: true },
@@ -133,54 +130,7 @@ function followedBy<Args extends unknown[], Opened>(
   };
 }
 
-const BREACH = 'The page broke its policy';
-
-/** The browser's messages about the policy, and about an invalid SVG attribute. Failed downloads are allowed, because many tests cause them. */
-const BROWSER_COMPLAINT = /Content Security Policy|Trusted(HTML|Script)|<\w+> attribute /;
-
-/** Firefox reports it as an error of the page when leaving the page cancels a font's download. The status is NS_BINDING_ABORTED. */
-const CANCELLED_FONT = /^downloadable font: download failed .* status=2152398850 /;
-
 async function watch(context: BrowserContext): Promise<void> {
-  // This includes unhandled rejections, the errors of workers and frames, and the errors that a boundary has caught.
-  context.on('weberror', (event) => {
-    const error = event.error();
-    if (!CANCELLED_FONT.test(`${error}`)) complaints.push(`${error}\n${error.stack}`);
-  });
-  context.on('console', (message) => {
-    // The browser's own messages have no arguments.
-    const isLoggedError = message.type() === 'error' && message.args().length > 0;
-    if (isLoggedError || BROWSER_COMPLAINT.test(message.text())) complaints.push(message.text());
-  });
-  context.on('request', (request) => {
-    if (isElsewhere(request)) complaints.push(`a request to ${request.url()}`);
-  });
-  await context.addInitScript((breach) => {
-    document.addEventListener('securitypolicyviolation', (event) =>
-      console.error(breach, event.effectiveDirective, event.blockedURI, event.sample),
-    );
-  }, BREACH);
-  await context.addInitScript(logWorkerErrors);
+  await watchContext(context);
   if (isSavingData) await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
-}
-
-/** Runs in the page. The page ends a worker that has thrown, and the browser then reports nothing. */
-function logWorkerErrors(): void {
-  globalThis.Worker = new Proxy(Worker, {
-    construct(...args) {
-      const worker: Worker = Reflect.construct(...args);
-      // A failed download has no message.
-      worker.addEventListener('error', ({ message }) => message && console.error(`In a worker: ${message}`));
-      return worker;
-    },
-  });
-}
-
-/** Where a journey goes by itself is its own affair, as long as it stays on this machine; pages ask only the server they come from. */
-function isElsewhere(request: Request): boolean {
-  const url = new URL(request.url());
-  if (['blob:', 'data:', 'file:'].includes(url.protocol)) return false;
-  const asker = request.isNavigationRequest() || request.serviceWorker() !== null ? '' : request.frame().url();
-  // A page that is just coming may ask before its frame is told to have its address.
-  return asker.startsWith('http') ? url.origin !== new URL(asker).origin : !['127.0.0.1', INSECURE_HOST].includes(url.hostname);
 }
