@@ -8,13 +8,11 @@ const PAUSE = 2_000;
 const PROBE_INTERVAL = 10_000;
 
 export class PrefetchQueue {
-  #open: () => void = () => {};
-  #tail: Promise<void> = new Promise((resolve) => {
-    this.#open = resolve;
-  });
+  readonly #opened = Promise.withResolvers<void>();
+  #tail = this.#opened.promise;
 
   start(): void {
-    setTimeout(this.#open, PAUSE);
+    setTimeout(this.#opened.resolve, PAUSE);
   }
 
   add(part: Part<unknown>): void {

@@ -37,10 +37,7 @@ export class Startup {
   /** The scenario as it was last restored from the saved state. If the open one differs, the user has changed it in this tab. */
   #restoredScenario: Scenario | undefined;
   #isTakingOver = false;
-  #onDispose: () => void = () => {};
-  readonly #disposed = new Promise<void>((resolve) => {
-    this.#onDispose = resolve;
-  });
+  readonly #disposed = Promise.withResolvers<void>();
 
   constructor(context: StartupContext) {
     this.#context = context;
@@ -54,13 +51,13 @@ export class Startup {
   async openFirstRun(): Promise<void> {
     const { session, edges, keeper, history, opener, screens, ownRun, ownsRun } = this.#context;
     const screen = screens.current();
-    const abandoned = Promise.race([opener.whenRequested(), this.#disposed]);
+    const abandoned = Promise.race([opener.whenRequested(), this.#disposed.promise]);
     await edges.lease?.decided;
     const address = edges.address.read();
     const badLink = await this.#outlastOutage(() => this.#restoreOrOpen(address, screen), abandoned);
     // A request for another run replaces the address. It does not replace the save, because it may fail too, or come from a lesson.
     const saved = history.isStandIn() ? edges.slot.read() : undefined;
-    if (saved !== undefined) await this.#outlastOutage(() => this.#restore(saved), this.#disposed);
+    if (saved !== undefined) await this.#outlastOutage(() => this.#restore(saved), this.#disposed.promise);
     if (history.isStandIn()) return;
     await ownRun.follow(screen);
     if (badLink !== undefined) {
@@ -82,7 +79,7 @@ export class Startup {
       const restore = (): Promise<boolean> => this.#restore({ ...saved, cursor: Math.min(player.cursor(), saved.head), now: player.now() });
       this.#isTakingOver = true;
       keeper.forgetPlace();
-      await this.#outlastOutage(restore, this.#disposed).finally(() => {
+      await this.#outlastOutage(restore, this.#disposed.promise).finally(() => {
         this.#isTakingOver = false;
       });
     }
@@ -121,7 +118,7 @@ export class Startup {
 
   /** Ends any wait for a download. */
   dispose(): void {
-    this.#onDispose();
+    this.#disposed.resolve();
   }
 
   /** Repeats `work` until the code that it needs has been downloaded, and tells the user meanwhile. */
