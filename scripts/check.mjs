@@ -23,15 +23,16 @@ const bin = (name) => resolve(root, 'node_modules/.bin', name);
 const IMPURE = /^src\/wal\/idb-[^(]*\(\d+,\d+\): error/;
 
 const STEPS = [
-  { name: 'types', command: bin('tsc'), args: ['--noEmit', '--pretty', 'false'] },
+  { name: 'types of the page', command: bin('tsc'), args: ['-p', 'src', '--pretty', 'false'] },
+  { name: 'types of the command and the scripts', command: bin('tsc'), args: ['--pretty', 'false'] },
   { name: 'types of the pure layers', command: bin('tsc'), args: ['-p', 'src/tsconfig.pure.json', '--pretty', 'false'], pass: IMPURE },
   {
     name: 'format and lint',
     command: bin('biome'),
     args: ['ci', '--colors=off', '--diagnostic-level=warn', '--error-on-warnings', '--max-diagnostics=100'],
   },
-  { name: 'fence', command: process.execPath, args: ['scripts/run.mjs', 'scripts/checks/fence-cli.ts'] },
-  { name: 'CSS classes', command: process.execPath, args: ['scripts/run.mjs', 'scripts/checks/css-classes-cli.ts'] },
+  { name: 'fence', command: process.execPath, args: ['scripts/checks/fence-cli.ts'] },
+  { name: 'CSS classes', command: process.execPath, args: ['scripts/checks/css-classes-cli.ts'] },
 ];
 
 function run({ command, args }) {

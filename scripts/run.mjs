@@ -1,15 +1,17 @@
 /**
- * Runs a TypeScript entry with the layers' # imports in Node: `node scripts/run.mjs path/to/file.ts args…`
+ * Runs a TypeScript entry that needs Vite: `node scripts/run.mjs path/to/file.ts args…`. Node runs other entries directly.
+ * An entry needs Vite if it reaches `?raw`, `import.meta.glob` or the classes of changed rules, as anything that plays a scenario does.
  *
  * Vite bundles our own source into one module under node_modules/.cache (packages stay outside) and this process imports it,
  * so that the exit code, the streams and Ctrl-C are the script's own.
  */
+import '../src/cli/require-node.mjs';
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'vite';
-import { changedClasses } from './build/changed-classes.mjs';
+
+const [{ build }, { changedClasses }] = await Promise.all([import('vite'), import('./build/changed-classes.ts')]);
 
 const [entry, ...args] = process.argv.slice(2);
 if (entry === undefined) {
@@ -36,7 +38,7 @@ await build({
     minify: false,
     sourcemap: 'inline',
     target: 'node26',
-    rollupOptions: { output: { entryFileNames: 'entry.mjs', codeSplitting: false } },
+    rolldownOptions: { output: { entryFileNames: 'entry.mjs', codeSplitting: false } },
   },
 });
 

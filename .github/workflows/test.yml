@@ -13,19 +13,15 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # The README's command, on the oldest and the newest supported Node.
+  # The README's command.
   default:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci && npm test
 
@@ -40,7 +36,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # With CI set, a missing etcd or SVG renderer fails its tests. The runner already has Chrome and Firefox.
       # The tests start their own etcd, so the package's service is masked.

@@ -2,6 +2,7 @@
  * npm's `prepare` step: builds what the package ships, which is the page in dist/ and the command and library in lib/.
  * With FLOTILLA_KEEP_DIST set, the existing dist/ is used. Messages go to standard error, because scripts read the output of `npm pack`.
  */
+import '../../src/cli/require-node.mjs';
 import { chmodSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { writeDeclarations } from './declarations.mjs';
@@ -13,8 +14,9 @@ const LIBRARIES = ['raft', 'sim', 'scenario'];
 const { npm_command: command = '', npm_config_local_prefix: project = '/', npm_config_global: global } = process.env;
 if (/^(ci|install)/.test(command) && resolve(project) === root && global !== 'true') process.exit(0);
 
-const { build, runnerImport } = await import('vite');
-const { changedClasses } = await import('./changed-classes.mjs');
+const { build } = await import('vite');
+const { changedClasses } = await import('./changed-classes.ts');
+const { thirdParty } = await import('./third-party.ts');
 process.env.NODE_ENV = 'production';
 
 if (!process.env.FLOTILLA_KEEP_DIST) {
@@ -23,13 +25,12 @@ if (!process.env.FLOTILLA_KEEP_DIST) {
 }
 
 console.error('Building the command and the library…');
-const { module } = await runnerImport(join(root, 'scripts/build/third-party.ts'), { configFile: false });
 await build({
   configFile: false,
   root,
   logLevel: 'error',
   publicDir: false,
-  plugins: [changedClasses(), module.thirdParty().main],
+  plugins: [changedClasses(), thirdParty().main],
   // Everything is bundled, so the package has no dependencies.
   ssr: { noExternal: true },
   build: {

@@ -3,7 +3,7 @@
  * writes absolute addresses of pictures, which most chats need.
  */
 import { resolve } from 'node:path';
-import { type Plugin, runnerImport } from 'vite';
+import type { Plugin } from 'vite';
 import type * as Pages from './preview-pages.ts';
 import { tagsOf } from './preview-tags.ts';
 
@@ -36,6 +36,8 @@ export function previews(): readonly Plugin[] {
 
 /** Returns the page and the picture of every scenario. */
 export async function previewFiles(): Promise<readonly Pages.Asset[]> {
+  // The scenarios' texts are found with Vite's import.meta.glob. Vite is loaded late, because most starts need no build.
+  const { runnerImport } = await import('vite');
   const { module } = await runnerImport<typeof Pages>(resolve(import.meta.dirname, 'preview-pages.ts'), { configFile: false });
   return module.previewPages(siteOf(process.env.SITE));
 }

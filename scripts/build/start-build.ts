@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { build, loadConfigFromFile, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
 import type { PageBuilder } from '../../src/cli/start.ts';
 import type { Terminal } from '../../src/cli/terminal.ts';
 import { buildIfChanged } from './last-build.ts';
@@ -21,6 +21,7 @@ export const PAGE_BUILDER: PageBuilder = {
 
 async function buildWithoutPreviews(terminal: Terminal): Promise<void> {
   terminal.say('Building Flotilla… Later starts skip this until a file changes.');
+  const { build, loadConfigFromFile } = await import('vite');
   const loaded = await loadConfigFromFile({ command: 'build', mode: 'production' }, undefined, ROOT, 'error');
   const { plugins = [], ...config } = loaded?.config ?? {};
   const pagePlugins = plugins.filter((plugin) => Object(plugin).name !== PREVIEW_FILES_PLUGIN);
@@ -49,10 +50,10 @@ function progress(terminal: Terminal): Plugin {
 /** Drawing the pictures would block the server, so another process does it. */
 async function addPreviews(): Promise<void> {
   if (existsSync(join(ROOT, 'dist', PREVIEW_FOLDER))) return;
-  const script = resolve(import.meta.dirname, 'write-previews.mjs');
+  const script = resolve(import.meta.dirname, 'write-previews.ts');
   const child = spawn(process.execPath, [script], { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] });
   process.once('exit', () => child.kill());
   const [code, signal] = await once(child, 'exit');
   // Ctrl-C reaches both processes.
-  if (code !== 0 && signal !== 'SIGINT') throw new Error(`write-previews.mjs ended with ${signal ?? `exit code ${code}`}`);
+  if (code !== 0 && signal !== 'SIGINT') throw new Error(`write-previews.ts ended with ${signal ?? `exit code ${code}`}`);
 }

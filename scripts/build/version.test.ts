@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { version } from '#package';
+import manifest from '#package' with { type: 'json' };
 import { releaseName } from './version.ts';
 
 test('a checkout is named with its commit, and a plain copy inside it without', () => {
@@ -17,6 +17,6 @@ test('a checkout is named with its commit, and a plain copy inside it without', 
 
 test('the changelog begins with this version and goes back from there', () => {
   const versions = readFileSync('docs/changelog.md', 'utf8').match(/(?<=^## )\d+\.\d+\.\d+/gm);
-  expect(versions[0]).toBe(version);
+  expect(versions[0]).toBe(manifest.version);
   expect(versions).toEqual(versions.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true })));
 });

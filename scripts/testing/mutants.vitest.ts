@@ -1,6 +1,6 @@
 /** The tests that mutants of a layer are held against: its own, and those of the layers above that are quick or see every fact of a run. */
 import { defineConfig } from 'vitest/config';
-import { changedClasses } from '../build/changed-classes.mjs';
+import { changedClasses } from '../build/changed-classes.ts';
 
 const OLD_RUNS = 'src/scenario/link/golden-links.test.ts';
 const TESTS: Readonly<Record<string, readonly string[]>> = {

@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
-import { changedClasses } from '../build/changed-classes.mjs';
+import { changedClasses } from '../build/changed-classes.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 

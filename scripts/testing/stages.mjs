@@ -23,7 +23,7 @@ export const STAGES = [
   { name: 'unit', command: vitest('node'), env: { FLOTILLA_QUICK: 'yes' }, report: 'node.json', byDefault: [] },
   {
     name: 'slow',
-    command: vitest('node').with(0, process.env.FLOTILLA_SLOW_TESTS_NODE || process.execPath),
+    command: vitest('node'),
     env: { FLOTILLA_SLOW: 'yes' },
     servesOnly: 'unit',
     report: 'slow.json',

@@ -1,10 +1,12 @@
 /** The entry of the installed `flotilla` command. It is built to lib/cli.js. */
+import './require-node.mjs';
 import { fileURLToPath } from 'node:url';
-import { main } from './main.ts';
 
 // Not awaited: subcommands import shared code from this module's chunk, and would wait for its top-level await forever.
-void main({
-  entry: import.meta.url,
-  root: fileURLToPath(new URL('..', import.meta.url)),
-  programName: (command) => `flotilla ${command}`,
-});
+void import('./main.ts').then(({ main }) =>
+  main({
+    entry: import.meta.url,
+    root: fileURLToPath(new URL('..', import.meta.url)),
+    programName: (command) => `flotilla ${command}`,
+  }),
+);

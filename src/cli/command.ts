@@ -1,6 +1,6 @@
 /** The argument parser that all commands share. A command declares its options once; parsing and `--help` both come from that declaration. */
 import { parseArgs } from 'node:util';
-import { version } from '#package';
+import manifest from '#package' with { type: 'json' };
 import type { Terminal } from './terminal.ts';
 
 type Option =
@@ -65,7 +65,7 @@ export async function runCommand<const O extends Options>(
   const flags = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   const wantsHelp = flags.includes('--help') || flags.includes('-h');
   if (wantsHelp || flags.includes('--version')) {
-    terminal.say(wantsHelp ? helpText(spec, terminal) : version);
+    terminal.say(wantsHelp ? helpText(spec, terminal) : manifest.version);
     return 0;
   }
   try {

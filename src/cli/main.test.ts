@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { directoryOf } from '#node';
-import { version } from '#package';
+import manifest from '#package' with { type: 'json' };
 import { decodeLink, presetScenario, runScenario } from '#scenario';
 import { LocalRun, NEW_CLUSTER } from '#sim';
 import { flotilla, folderWith } from './cli.testkit.ts';
@@ -16,7 +16,7 @@ describe('arguments', () => {
     expect(help).toMatchObject({ code: 0, errors: '', out: expect.stringMatching(new RegExp(`^flotilla ${name} .*Exit codes:`, 's')) });
     expect(help.out).not.toMatch(/npm run|src\/|shared\//);
     expect(await flotilla([name, '-h'])).toEqual(help);
-    expect(await flotilla([name, '--version'])).toMatchObject({ code: 0, out: version });
+    expect(await flotilla([name, '--version'])).toMatchObject({ code: 0, out: manifest.version });
     expect(await flotilla([name, '--colour'])).toMatchObject({ code: 2, out: '', errors: `Unknown option '--colour'.\n\n${help.out}` });
   });
 
@@ -24,7 +24,7 @@ describe('arguments', () => {
     const { code, out } = await flotilla(['--help']);
     expect(code).toBe(0);
     for (const name of NAMES) expect(out).toMatch(new RegExp(`^  ${name} +\\w`, 'm'));
-    expect(await flotilla(['--version'])).toMatchObject({ code: 0, out: version });
+    expect(await flotilla(['--version'])).toMatchObject({ code: 0, out: manifest.version });
   });
 
   test.each([

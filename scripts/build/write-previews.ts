@@ -2,13 +2,12 @@
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { runnerImport } from 'vite';
+import { PREVIEW_FOLDER, previewFiles } from './previews-plugin.ts';
 
-const { module } = await runnerImport(resolve(import.meta.dirname, 'previews-plugin.ts'), { configFile: false });
-const files = await module.previewFiles();
+const files = await previewFiles();
 
 // The folder appears whole or not at all, so that a later start can tell whether this one finished.
-const folder = resolve(import.meta.dirname, '../../dist', module.PREVIEW_FOLDER);
+const folder = resolve(import.meta.dirname, '../../dist', PREVIEW_FOLDER);
 const unfinished = `${folder}-${process.pid}`;
 mkdirSync(unfinished);
 for (const { fileName, source } of files) writeFileSync(join(unfinished, basename(fileName)), source);
