@@ -1,8 +1,9 @@
 /** A button does what its key does, and refuses or waits only with a reason. */
+
 import { readFileSync } from 'node:fs';
 import { decodeLink, encodeLink, presetScenario } from '#scenario';
 import { LIMITS } from '#sim';
-import { EN } from '#view/text';
+import { COURSE_WORDS, EN, EXPORT_WORDS } from '#view/text';
 import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { dialogs, learn, scenarioNamed } from '../support/controls.ts';
@@ -61,7 +62,7 @@ async function crashInChallenge(page: Page, choose: (leader: number, followers: 
   return cluster;
 }
 
-for (const name of [EN.views.skipToOutcome, EN.course.skipWait]) {
+for (const name of [EN.views.skipToOutcome, COURSE_WORDS.en.course.skipWait]) {
   test(`while a challenge is holding its goal, “${name}” goes to the verdict, and shows no outcomes`, async ({ page }) => {
     const cluster = await crashInChallenge(page, (leader, [first, second]) => [first, second, leader]);
     await cluster.button(name).click();
@@ -84,7 +85,7 @@ test('in a challenge, Ctrl+Z and Undo both take back a new start, and the comman
   const cluster = await crashInChallenge(page, (_leader, [first, second]) => [first, second]);
   const button = (name: string) => learn(page).lesson.getByRole('button', { name, exact: true });
   for (const undo of [() => button('Undo').click(), () => page.keyboard.press('Control+z')]) {
-    await button(EN.course.restart).click();
+    await button(COURSE_WORDS.en.course.restart).click();
     await expectCommands(page, 0);
     await expect(button('Undo')).toBeEnabled();
     await undo();
@@ -277,5 +278,6 @@ test('long logs are drawn once for their export, and their PNG is refused before
   await expect(dialog.getByText(/^Saved /)).toBeInViewport({ ratio: 1 });
   const [text, ...later] = await drawings.jsonValue();
   expect(later).toEqual([]);
-  for (const sentence of [EN.exports.picture.drawing, EN.exports.picture.tooLarge]) expect(text).toContain(sentence);
+  for (const sentence of [EXPORT_WORDS.en.exports.picture.drawing, EXPORT_WORDS.en.exports.picture.tooLarge])
+    expect(text).toContain(sentence);
 });

@@ -4,8 +4,9 @@
  *
  * @example await header(page).share.click();
  */
+
 import type { FrameLocator, Locator, Page } from 'playwright/test';
-import { EN } from '#view/text';
+import { COURSE_WORDS, EN, EXPORT_WORDS } from '#view/text';
 import { CREATE_EN as create } from '../../src/features/create/text/en.ts';
 import { OWN_EN as own } from '../../src/features/own-raft/text/en.ts';
 import { SERVER_LOGS } from '../../src/features/server-logs/about.ts';
@@ -14,7 +15,8 @@ import { LAB_SCREEN, LEARN_SCREEN } from '../../src/ui/app/screens/own-screens.t
 type Scope = Page | FrameLocator | Locator;
 type Control = readonly [role: Parameters<Page['getByRole']>[0], name: string | RegExp];
 
-const { course, newCluster, present, screen, share } = EN;
+const { course } = COURSE_WORDS.en;
+const { newCluster, present, screen, share } = EN;
 const { top } = screen;
 
 const startingWith = (text: string): RegExp => new RegExp(`^${RegExp.escape(text)}`);
@@ -130,11 +132,11 @@ export const dialogs = group({
   runEtcd: ['radio', startingWith(newCluster.kinds.etcd.title)],
   regions: ['radio', startingWith(newCluster.kinds.regions.title)],
   createCluster: ['button', newCluster.create],
-  export: ['dialog', EN.exports.title],
-  imageOf: ['combobox', startingWith(EN.exports.picture.view)],
-  saveSvg: ['button', EN.exports.download.svg],
-  savePng: ['button', EN.exports.download.png],
-  saveVideo: ['button', EN.exports.download.webm],
+  export: ['dialog', EXPORT_WORDS.en.exports.title],
+  imageOf: ['combobox', startingWith(EXPORT_WORDS.en.exports.picture.view)],
+  saveSvg: ['button', EXPORT_WORDS.en.exports.download.svg],
+  savePng: ['button', EXPORT_WORDS.en.exports.download.png],
+  saveVideo: ['button', EXPORT_WORDS.en.exports.download.webm],
   share: ['dialog', share.title],
   link: ['textbox', share.link],
   saveFile: ['button', share.file],
@@ -156,10 +158,10 @@ export const presenter = group({
 });
 
 /** Chooses a job in the open Export dialog. */
-export async function chooseExport(page: Page, job: keyof typeof EN.exports.tabs): Promise<void> {
+export async function chooseExport(page: Page, job: keyof typeof EXPORT_WORDS.en.exports.tabs): Promise<void> {
   const isNarrow = await page.evaluate(() => innerWidth < 900);
   if (isNarrow) await dialogs(page).export.getByRole('combobox', { name: EN.screen.contents }).selectOption(job);
-  else await dialogs(page).export.getByRole('button', { name: EN.exports.tabs[job], exact: true }).click();
+  else await dialogs(page).export.getByRole('button', { name: EXPORT_WORDS.en.exports.tabs[job], exact: true }).click();
 }
 
 /** Unfolds the further options of the open New cluster dialog. */

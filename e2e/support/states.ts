@@ -1,5 +1,5 @@
 /** A walk through everything that the page can show, in one page and in either language, for whoever looks at each of its states. */
-import { type Catalogue, EN, fetchChinese, type Language } from '#view/text';
+import { type Catalogue, EN, EXPORT_WORDS, fetchChinese, type Language } from '#view/text';
 import { ClusterPage } from './cluster-page.ts';
 import { momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './moments.ts';
 import { expect, type Page } from './test.ts';
@@ -127,7 +127,8 @@ export async function lookAtThePanels(page: Page, text: Catalogue, look: Look): 
 /** Every menu, dialog and window over the page. */
 export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look): Promise<void> {
   const walk = new Walk(page, text, look);
-  const { screen, layout, exports, newCluster, time, comparing, palette, keys } = text;
+  const { exports } = EXPORT_WORDS[text.language];
+  const { screen, layout, newCluster, time, comparing, palette, keys } = text;
   const library = saying((name) => `${screen.top.scenario}: ${name}`);
   await walk.open('#leader-crash?step=60', 'lab');
   await walk.menu(library, 'the library');

@@ -1,7 +1,7 @@
 /** No text of the catalogue that nothing says; and the search for them finds what it must. */
 import { expect, test } from 'vitest';
+import { WHOLE_EN } from '#testkit/view/text/whole-catalogue';
 import { FILE_ERRORS_EN } from '../../src/view/text/en/file-errors.ts';
-import { EN } from '../../src/view/text/en.ts';
 import { pathsOf, unsaid, unsaidUnder } from './catalogue-keys.ts';
 
 /** The English words of the features. */
@@ -10,7 +10,7 @@ const OF_FEATURES = import.meta.glob<Readonly<Record<string, unknown>>>('../../s
 const unsaidOf = unsaidUnder(process.cwd());
 
 test('every text of the catalogue is said somewhere', () => {
-  expect(unsaidOf({ ...EN, errors: FILE_ERRORS_EN })).toEqual([]);
+  expect(unsaidOf({ ...WHOLE_EN, errors: FILE_ERRORS_EN })).toEqual([]);
 });
 
 /** Only those that the page opens say their texts there; the others are said by a command so far. */

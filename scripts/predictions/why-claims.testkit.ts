@@ -1,9 +1,10 @@
 /** Predictions in the why-not answers, checked against the frames that follow. */
+
 import { decodeRequest } from '#node';
 import type { EntryId, Message, NodeId } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
 import { entryAt, lastIdOf, lastIndexOf, leaderOf, tickOf } from '#sim';
-import { EN } from '#view/text';
+import { WHY_WORDS } from '#view/text';
 import type { Question } from '#view/why';
 import { whyNot } from '#view/why';
 import type { Claim, FrameTest, Future, Sentence } from './claim.testkit.ts';
@@ -336,7 +337,7 @@ function sendingVerdict({ node, to }: Asked<'not-sending'>, { reason, text }: An
           receives(node, ({ from, type }) => from === to && type === 'MsgHeartbeatResp'),
         ),
       );
-      if (text !== EN.why.not.sending.could || trigger === undefined || stepsDown(trigger)) return undefined;
+      if (text !== WHY_WORDS.en.why.not.sending.could || trigger === undefined || stepsDown(trigger)) return undefined;
       const sent = future.first(either(sendsEntries, stops(node)));
       return sent !== undefined && (sent.number <= trigger.number || view(trigger, node).flushDue > 0);
     }

@@ -6,10 +6,12 @@ import { isClusterView, type ViewName } from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
 import { EXPORT_LIMIT } from '#view/space-time';
 import type { Catalogue } from '#view/text';
+import { EXPORT_WORDS } from '#view/text';
 import { timelineDrawing } from '#view/timeline';
 import { lazy } from '../controls/loading/lazy.ts';
 import { useView } from '../current-view.ts';
 import type { Feature } from '../feature.ts';
+import { useWords } from '../feature-text.ts';
 import { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
 import { type FeatureId, features } from '../installed-features.ts';
 import { fitsPng, type Picture } from '../pictures/picture.ts';
@@ -47,10 +49,11 @@ export function viewTitle({ layout, views, language }: Catalogue, name: ViewName
 
 /** Returns the name and the description of a picture. `current`: the title of the stage's current view. */
 export function pictureWords(
-  { exports, language }: Catalogue,
+  { language }: Catalogue,
   view: PictureView,
   current: string,
 ): { readonly name: string; readonly about: string } {
+  const { exports } = EXPORT_WORDS[language];
   const feature: Feature | undefined = features().list.find(({ id }) => id === view);
   if (feature !== undefined) return { name: feature.title[language], about: feature.picture?.[language] ?? '' };
   const { views, about } = exports.picture;
@@ -109,7 +112,7 @@ function SpaceTimePicture({ first, last, ...take }: SpaceTimePictureProps) {
 }
 
 function LogPicture(take: TakeProps) {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const [frame] = useShownFrame();
   const setup = useSetup();
   const logs = useRef<HTMLElement>(null);
@@ -136,7 +139,7 @@ function LogPicture(take: TakeProps) {
 }
 
 function TimelinePicture(take: TakeProps) {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const drawn = useDrawn();
   const frame = useFrame();
   const run = useRunIndex();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RULE_CATALOGUE, ruleById, scenesOfRule } from '#scenario';
-import { EN } from '#view/text';
+import { COURSE_WORDS, EN } from '#view/text';
 import { isRuleStated, ruleHeadline } from './headline.ts';
 
 const RULE = ruleById('one-vote');
@@ -42,7 +42,7 @@ test.each([true, false])('on the way to a scene, the words of the previous one s
       const { text, detail } = ruleHeadline(rule, { told: scenes[position], destination }, isStated, EN);
       const left = ruleHeadline(rule, { told: scenes[position] }, isStated, EN);
       expect(text).toBe(left.text);
-      expect([left.detail, EN.course.watch]).toContain(detail);
+      expect([left.detail, COURSE_WORDS.en.course.watch]).toContain(detail);
     }
   }
 });

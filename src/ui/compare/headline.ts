@@ -1,9 +1,11 @@
 /** The one headline of a comparison, and the line under it. */
+
 import type { Route } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
 import type { Pair, Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import type { OpenComparison } from '../state/comparison.ts';
 import type { StoryPosition } from './use-position.ts';
 
@@ -34,7 +36,7 @@ export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> 
   const { headline, detail, whatIf } = told[language];
   switch (told.kind) {
     case 'situation': {
-      const watch = destination && text.course.watch;
+      const watch = destination && COURSE_WORDS[text.language].course.watch;
       return isStated
         ? { text: headline, detail: watch ?? '', label: words.story.rule(title) }
         : { text: headline, detail: watch ?? detail };

@@ -1,8 +1,10 @@
 /** A sandboxed frame can block downloads, and the page cannot tell. In a frame the page therefore claims no success and offers its own tab. */
+
 import { currentUrl } from '#page/address.ts';
-import type { Catalogue } from '#view/text';
+import type { ExportText } from '#view/text';
+import { EXPORT_WORDS } from '#view/text';
+import { useWords } from '../feature-text.ts';
 import { useDownloadRefused } from '../pictures/save.ts';
-import { useText } from '../session-context.tsx';
 import styles from './files.module.css';
 
 function isFramed(): boolean {
@@ -10,7 +12,7 @@ function isFramed(): boolean {
 }
 
 /** The status message after a download was started. */
-export function savedText({ saved, requested, refused }: Catalogue['exports']['file'], name: string): string {
+export function savedText({ saved, requested, refused }: ExportText['file'], name: string): string {
   if (useDownloadRefused.getState()) return refused;
   return isFramed() ? requested(name) : saved(name);
 }
@@ -23,7 +25,7 @@ function ownTabAddress(): string {
 }
 
 export function DownloadHint() {
-  const { file } = useText().exports;
+  const { file } = useWords(EXPORT_WORDS).exports;
   const isRefused = useDownloadRefused();
   if (!isFramed()) return isRefused ? <p className={styles.hint}>{file.refused}</p> : null;
   return (

@@ -1,7 +1,9 @@
 /** Shows the image that Export would save. */
+
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { EXPORT_WORDS } from '#view/text';
+import { useWords } from '../feature-text.ts';
 import { type Picture, withFonts } from '../pictures/picture.ts';
-import { useText } from '../session-context.tsx';
 import styles from './files.module.css';
 
 /** Milliseconds. The dialog is painted first, and typing a range does not draw a picture for each digit. */
@@ -15,7 +17,7 @@ interface PicturePreviewProps {
 }
 
 export function PicturePreview({ place, busy, make }: PicturePreviewProps): ReactNode {
-  const { picture: words } = useText().exports;
+  const { picture: words } = useWords(EXPORT_WORDS).exports;
   const [image, setImage] = useState<{ readonly address: string | undefined }>();
   const makeLatest = useEffectEvent(make);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other steps give another picture.

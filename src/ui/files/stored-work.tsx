@@ -3,10 +3,11 @@
 import type { ReactNode } from 'react';
 import { BACKUP_BYTES, writeBackup } from '#page/work/backup.ts';
 import { useWorkStore } from '#page/work/store.ts';
+import { EXPORT_WORDS } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { UpdateOffer } from '../controls/notices/update-offer.tsx';
+import { useWords } from '../feature-text.ts';
 import { save } from '../pictures/save.ts';
-import { useText } from '../session-context.tsx';
 import { DownloadHint, savedText } from './download-hint.tsx';
 import styles from './files.module.css';
 import { Picker } from './picker.tsx';
@@ -15,7 +16,7 @@ import { loadWorkKinds, restoreWork } from './restore-work.ts';
 import { useWork } from './work.ts';
 
 export function StoredWork(): ReactNode {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const { storedWork: words } = text;
   const store = useWorkStore();
   const { said: outcome, say, run } = useWork();

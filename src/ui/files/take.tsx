@@ -1,7 +1,10 @@
 /** What views share that can be saved as pictures. */
+
 import { type Drawing, stamped } from '#view/drawing';
+import { EXPORT_WORDS } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Note } from '../controls/screens/section.tsx';
+import { useWords } from '../feature-text.ts';
 import { drawingPicture } from '../pictures/drawing-picture.ts';
 import type { Picture } from '../pictures/picture.ts';
 import { pictureStamp } from '../pictures/stamp.ts';
@@ -24,7 +27,7 @@ interface TakeButtonsProps extends TakeProps {
 
 /** A preview of the picture, and the buttons that save it. */
 export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = false }: TakeButtonsProps) {
-  const { download: words, picture } = useText().exports;
+  const { download: words, picture } = useWords(EXPORT_WORDS).exports;
   return (
     <>
       <PicturePreview place={place} busy={busy} make={make} />

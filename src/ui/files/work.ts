@@ -1,6 +1,8 @@
 /** One long piece of work at a time, with what it says; it ends with the part of the page that began it. */
+
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { useText } from '../session-context.tsx';
+import { EXPORT_WORDS } from '#view/text';
+import { useWords } from '../feature-text.ts';
 
 interface WorkStatus {
   readonly text: string;
@@ -18,7 +20,7 @@ export interface Work {
 }
 
 export function useWork(): Work {
-  const { failed } = useText().exports.file;
+  const { failed } = useWords(EXPORT_WORDS).exports.file;
   const [said, setSaid] = useState<WorkStatus>();
   const [busy, setBusy] = useState(false);
   const running = useRef<AbortController>(undefined);

@@ -1,7 +1,9 @@
 /** What is wrong with a scenario file or with its run, as a sentence. */
+
 import { type CommandNote, LIMITS } from '#sim';
 import type { Catalogue, Language, Words } from '../text/catalogue.ts';
 import { FILE_ERRORS_EN } from '../text/en/file-errors.ts';
+import { EXPORT_WORDS } from '../text/index.ts';
 import { FILE_ERRORS_ZH } from '../text/zh/file-errors.ts';
 
 type FileErrors = Words<typeof FILE_ERRORS_EN>;
@@ -69,7 +71,7 @@ interface Failure extends Diagnosis {
 export function failedExpectationText(text: Catalogue, failure: Failure): string {
   const { mistake, frame, actual, hint } = failure;
   if (mistake !== undefined && frame === 0 && actual === undefined && hint !== undefined) return hint[text.language];
-  return withDiagnosis(text, text.exports.file.unmet(failure.text, frame), failure);
+  return withDiagnosis(text, EXPORT_WORDS[text.language].exports.file.unmet(failure.text, frame), failure);
 }
 
 export function fileTroubleText(
@@ -100,7 +102,10 @@ interface LineResult {
 }
 
 /** Counts the lines that have a mistake apart from the expectations, because such a line has checked nothing. */
-export function expectationCounts({ exports: { file: words } }: Catalogue, results: readonly LineResult[]): readonly string[] {
+export function expectationCounts({ language }: Catalogue, results: readonly LineResult[]): readonly string[] {
+  const {
+    exports: { file: words },
+  } = EXPORT_WORDS[language];
   const checked = results.filter(({ mistake }) => mistake === undefined);
   const mistakenLines = new Set(results.filter(({ mistake }) => mistake !== undefined).map(({ line }) => line));
   return [

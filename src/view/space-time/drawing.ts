@@ -1,9 +1,11 @@
 /** A space-time diagram as a self-contained drawing, for files, handouts and chapters. */
+
 import type { FrameNumber, Pair } from '#sim';
 import { type Drawing, type Layer, layer, MARGIN } from '../drawing/drawing.ts';
 import type { Shape } from '../drawing/shapes.ts';
 import type { NarratedRun } from '../step/run.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { EXPORT_WORDS } from '../text/index.ts';
 import { laneName } from './describe.ts';
 import { diagramOf } from './model/build.ts';
 import { type Diagram, type DiagramOptions, laneCount } from './model/diagram.ts';
@@ -56,7 +58,7 @@ export function spaceTimeDrawing(
   });
   const bottom = MARGIN + rows.length * (grid.size + ROW_GAP) - ROW_GAP;
   const key = hasKey ? keyLayers(keyOf(diagram, text), bottom + 6, width) : { layers: [], end: bottom };
-  const title = text.exports.picture.over(text.spaceTime.label, from, to);
+  const title = EXPORT_WORDS[text.language].exports.picture.over(text.spaceTime.label, from, to);
   return { title, width, height: Math.ceil(key.end + MARGIN / 2), layers: [...layers, ...key.layers] };
 }
 

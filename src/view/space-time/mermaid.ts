@@ -1,9 +1,11 @@
 /** A diagram as the text of a Mermaid sequence diagram. Its arrows are level, so each stands where its message ends. */
+
 import type { FrameNumber } from '#sim';
 import { messageShape } from '../frame/looks.ts';
 import { entryLabel } from '../log/contents.ts';
 import { historyAt, type NarratedRun } from '../step/run.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { EXPORT_WORDS } from '../text/index.ts';
 import { eventClauses, laneName, messageName, stateText } from './describe.ts';
 import { diagramOf } from './model/build.ts';
 import type { Arrow, Diagram, DiagramEvent, Item } from './model/diagram.ts';
@@ -45,7 +47,7 @@ export function mermaidText(run: NarratedRun, from: FrameNumber, to: FrameNumber
 
 /** Returns a warning if the result of `mermaidText` is too long for Mermaid. */
 export function mermaidWarning({ length }: string, text: Catalogue): string | undefined {
-  return length > MERMAID_LIMIT ? text.exports.text.mermaidTooLong(length, MERMAID_LIMIT) : undefined;
+  return length > MERMAID_LIMIT ? EXPORT_WORDS[text.language].exports.text.mermaidTooLong(length, MERMAID_LIMIT) : undefined;
 }
 
 function notesOf({ lanes }: Diagram, item: Item, text: Catalogue): readonly string[] {

@@ -5,14 +5,13 @@ import { ABSENCES as ABSENCE_CAUSES } from '../step/scenes/reasons/absent-voters
 import { languageFor } from './catalogue.ts';
 import { FILE_ERRORS_EN } from './en/file-errors.ts';
 import { MESSAGE_NAME_EN } from './en/messages.ts';
-import { EN as CATALOGUE_EN } from './en.ts';
 import type { MessageNamer } from './message-names.ts';
 import { withReferences } from './references.ts';
+import { WHOLE_EN, WHOLE_ZH } from './whole-catalogue.testkit.ts';
 import { FILE_ERRORS_ZH } from './zh/file-errors.ts';
-import { ZH as CATALOGUE_ZH } from './zh.ts';
 
-const EN = { ...CATALOGUE_EN, fileErrors: FILE_ERRORS_EN };
-const ZH = { ...CATALOGUE_ZH, fileErrors: FILE_ERRORS_ZH };
+const EN = { ...WHOLE_EN, fileErrors: FILE_ERRORS_EN };
+const ZH = { ...WHOLE_ZH, fileErrors: FILE_ERRORS_ZH };
 
 /** Where one text takes an entry's id another takes a number by the same name: this is both. */
 const id = (index: number, term: number) => ({ index, term, toString: () => `${term}` });

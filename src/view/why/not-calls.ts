@@ -1,9 +1,11 @@
 /** What the answers about reads and writes share: when a request was made, and where its messages are. */
+
 import type { Message, NodeId } from '#raft';
 import type { ClientCall, Frame, FrameNumber } from '#sim';
 import { nodeOf } from '#sim';
 import type { Cause, Check, WhyNot, WhyNotContext } from './not-checks.ts';
 import { check, flightText, framesSince, linkCheck, lookBack, unsentCause, upCheck } from './not-checks.ts';
+import { whyNotWords } from './not-words.ts';
 
 /** The frame of the call's latest attempt. */
 export function askedAt(call: ClientCall, context: WhyNotContext): Frame {
@@ -13,7 +15,7 @@ export function askedAt(call: ClientCall, context: WhyNotContext): Frame {
 
 /** Pending requests are volatile state: a crash loses them (paper 8). */
 export function knowsCheck({ node: id }: ClientCall, asked: Frame, { frame, text }: WhyNotContext): Check {
-  const { served } = text.why.not;
+  const { served } = whyNotWords(text);
   const [then, now] = [nodeOf(asked.nodes, id), nodeOf(frame.nodes, id)];
   const same = now?.health === 'up' && now.incarnation === then?.incarnation;
   return check(same, 'forgotten', served.knows(id), same ? served.stillKnows : served.forgotten(id));
@@ -45,7 +47,7 @@ export function missingMessage(context: WhyNotContext, decided: Frame, to: NodeI
   const obstacles =
     message === undefined ? [] : [linkCheck(context, message.from, to, [message.type]), upCheck(context, nodeOf(frame.nodes, to), to)];
   const obstacle = obstacles.find((each) => !each.holds);
-  const lost = text.why.not.served.notReached(to);
+  const lost = whyNotWords(text).served.notReached(to);
   return obstacle === undefined
     ? { reason: 'lost', detail: lost }
     : { reason: obstacle.reason, detail: text.screen.sentences([lost, obstacle.detail]) };

@@ -1,18 +1,21 @@
 /** Answers the question "Why is this entry not committed?" */
+
 import type { Index, NodeId } from '#raft';
 import { RULES } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, lastIndexOf, leaderOf, nodeOf, storedOn } from '#sim';
 import { commitAt } from '../summary/summary.ts';
+import type { WhyText } from '../text/index.ts';
 import type { Check, CheckGroup, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { answerOf, check, flightBetween, flightText, isPaper, linkCheck, termAt, upCheck } from './not-checks.ts';
+import { whyNotWords } from './not-words.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-committed' }>;
 
 export function whyNotCommitted(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
   const { index, term } = asked;
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const title = words.question.committed({ index, term });
   const knowing = frame.nodes.filter((node) => node.commit >= index);
   const committed = commitAt({ frame: context.frameAt, setup: () => context.setup }, index, frame.number);
@@ -47,16 +50,16 @@ function committedAlready(
   askedNode: NodeView | undefined,
   { text }: WhyNotContext,
 ): WhyNot {
-  const { committed } = text.why.not;
+  const { committed } = whyNotWords(text);
   const ids = knowing.map((each) => each.id);
   if (askedNode === undefined || ids.includes(node)) return { title, reason: 'already', answer: committed.already(ids), checkGroups: [] };
   const learned = check(false, 'not-learned', committed.told(node), committed.toldUpTo(node, askedNode.commit), { rule: 'followerCommit' });
-  const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks: [learned] }];
+  const checkGroups = [{ title: whyNotWords(text).groupTitles.node(node), checks: [learned] }];
   return { title, reason: 'not-learned', answer: committed.notLearned(node, askedNode.commit, ids), checkGroups };
 }
 
 function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, text }: WhyNotContext): CheckGroup {
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const { id, log } = leader;
   const current = leaderOf(frame);
   const stale = current !== undefined && current.term > leader.term;
@@ -72,14 +75,14 @@ function leaderCheckGroup({ index, term }: Asked, leader: NodeView, { frame, tex
   if (has) {
     checks.push(
       check(decides(halves), 'not-stored', words.committed.majority, words.committed.storedOn(halves), { rule: 'quorumSize' }),
-      termCheck(index, term, leader, text.why.not.committed),
+      termCheck(index, term, leader, whyNotWords(text).committed),
     );
   }
   return { title: stale ? words.groupTitles.stale(id, leader.term) : words.groupTitles.leader(id), checks };
 }
 
 /** Checks that the entry is of the leader's term, or precedes an entry of that term that a majority has stored (paper 5.4.2). */
-function termCheck(index: number, term: number, leader: NodeView, words: WhyNotContext['text']['why']['not']['committed']): Check {
+function termCheck(index: number, term: number, leader: NodeView, words: WhyText['not']['committed']): Check {
   const last = lastIndexOf(leader.log);
   let firstOfLeadersTerm = 0;
   for (let at = index; at <= last && firstOfLeadersTerm === 0; at++)
@@ -109,24 +112,27 @@ const isDurable = ({ durable, log }: NodeView, index: Index): boolean => durable
 
 /** Checks for each voter whether the leader has its acknowledgement of the entry. */
 function othersCheckGroup(asked: Asked, leader: NodeView, context: WhyNotContext): CheckGroup {
-  return { title: context.text.why.not.groupTitles.others, checks: votersOf(leader).map((id) => voterCheck(id, asked, leader, context)) };
+  return {
+    title: whyNotWords(context.text).groupTitles.others,
+    checks: votersOf(leader).map((id) => voterCheck(id, asked, leader, context)),
+  };
 }
 
 function voterCheck(id: NodeId, asked: Asked, leader: NodeView, context: WhyNotContext): Check {
   const { text, frame } = context;
-  const { committed } = text.why.not;
+  const { committed } = whyNotWords(text);
   const match = leader.progress.find((peer) => peer.id === id)?.match ?? 0;
   const claim = committed.has(id);
   if (match >= asked.index) return check(true, '', claim, committed.hasDetail(match));
   const node = nodeOf(frame.nodes, id);
-  const detail = node === undefined ? text.why.not.isAbsent(id) : missingText(node, asked, leader, context);
+  const detail = node === undefined ? whyNotWords(text).isAbsent(id) : missingText(node, asked, leader, context);
   return check(false, 'not-stored', claim, detail);
 }
 
 /** Explains why the leader has no acknowledgement of the entry from this voter. */
 function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, context: WhyNotContext): string {
   const { text, frame } = context;
-  const { committed } = text.why.not;
+  const { committed } = whyNotWords(text);
   const { id } = node;
   const up = upCheck(context, node, id);
   if (!up.holds) return up.detail;

@@ -6,6 +6,7 @@ import { leadersOf } from '../frame/election.ts';
 import { opText } from '../log/request-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Question } from './not-checks.ts';
+import { whyNotWords } from './not-words.ts';
 
 /** The user's selection. Only nodes, entries and links lead to questions. */
 type Selection =
@@ -86,7 +87,7 @@ function aboutFrame(frame: Frame): readonly Question[] {
 }
 
 export function questionText(text: Catalogue, frame: Frame, question: Question): string {
-  const { question: words } = text.why.not;
+  const { question: words } = whyNotWords(text);
   switch (question.type) {
     case 'not-committed':
       return words.committed(question);

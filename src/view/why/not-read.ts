@@ -1,4 +1,5 @@
 /** Why is there no response to this read? Follows the ReadIndex protocol (thesis 6.4) to the first step that is not complete. */
+
 import type { Index, Message, NodeId } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
 import { decides, halvesOf, nodeOf } from '#sim';
@@ -6,6 +7,7 @@ import { isVoter } from '../network/reach.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Check, CheckGroup, WhyNot, WhyNotContext } from './not-checks.ts';
 import { answerOf, check, framesSince, termAt, upCheck, writeTimeLeft } from './not-checks.ts';
+import { whyNotWords } from './not-words.ts';
 import type { Confirmation } from './read-confirmation.ts';
 import { confirmationOf, isOnlyVoter, isSameLeadership } from './read-confirmation.ts';
 
@@ -23,7 +25,7 @@ interface Path {
 
 export function whyNotRead(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const { groupTitles, served } = text.why.not;
+  const { groupTitles, served } = whyNotWords(text);
   const { node: id } = call;
   const lead = nodeOf(asked.nodes, id)?.lead ?? 0;
   const isDropped = asked.facts.some(({ type }) => type === 'RequestDropped');
@@ -54,7 +56,7 @@ function isOfRead(message: Message, type: Message['type'], call: number): boolea
 /** One path for each node that has received the request, the latest first. A follower forwards it, so its path may continue in a later one. */
 function pathsOf(read: Read): readonly Path[] {
   const { call, asked, context } = read;
-  const { served } = context.text.why.not;
+  const { served } = whyNotWords(context.text);
   const isRequest = (message: Message): boolean => isOfRead(message, 'MsgReadIndex', call.call) && message.from === call.node;
   return [asked, ...deliveriesOf(context, isRequest, asked.number)].reverse().map((reached): Path => {
     const { id, state, lead } = nodeOf(reached.nodes, handlerIn(reached)) as NodeView;
@@ -63,7 +65,7 @@ function pathsOf(read: Read): readonly Path[] {
     if (state === 'StateLeader') return { own: arrived, others: leaderCheckGroups(read, reached) };
     if (state !== 'StateFollower' || lead === 0) {
       return {
-        own: [...arrived, check(false, 'leader-changed', context.text.why.not.thisLeads(id), served.leaderChanged(id))],
+        own: [...arrived, check(false, 'leader-changed', whyNotWords(context.text).thisLeads(id), served.leaderChanged(id))],
         others: [],
       };
     }
@@ -74,7 +76,7 @@ function pathsOf(read: Read): readonly Path[] {
 
 function leaderCheckGroups(read: Read, reached: Frame): readonly CheckGroup[] {
   const { call, context } = read;
-  const words = context.text.why.not;
+  const words = whyNotWords(context.text);
   const id = handlerIn(reached);
   const [then, now] = [nodeOf(reached.nodes, id) as NodeView, nodeOf(context.frame.nodes, id) as NodeView];
   const confirmation = confirmationOf(reached, id === call.node, context);
@@ -95,7 +97,7 @@ function leaderCheckGroups(read: Read, reached: Frame): readonly CheckGroup[] {
 }
 
 function committedCheck(now: NodeView, { started, index }: Confirmation, { text }: WhyNotContext): Check {
-  const { served } = text.why.not;
+  const { served } = whyNotWords(text);
   const then = nodeOf(started?.nodes, now.id);
   const more = { rule: 'mayRead', frame: started?.number ?? 0 } as const;
   if (then === undefined) {
@@ -112,7 +114,7 @@ function committedCheck(now: NodeView, { started, index }: Confirmation, { text 
 }
 
 function confirmedCheck(leader: NodeView, { acknowledged, confirmed, needsHeartbeats }: Confirmation, { text }: WhyNotContext): Check {
-  const { served } = text.why.not;
+  const { served } = whyNotWords(text);
   const holds = confirmed !== undefined;
   if (!needsHeartbeats) return check(holds, 'not-confirmed', served.confirmed, served.leaseDetail, { rule: 'mayTrustLease' });
   const halves = halvesOf((nodeOf(confirmed?.nodes, leader.id) ?? leader).conf, (id) => acknowledged.has(id));
@@ -123,7 +125,7 @@ function confirmedCheck(leader: NodeView, { acknowledged, confirmed, needsHeartb
 /** The read index returns to the node that the client asked. */
 function replyChecks(read: Read, confirmed: Frame, index: Index): readonly Check[] {
   const { call, asked, context } = read;
-  const { served } = context.text.why.not;
+  const { served } = whyNotWords(context.text);
   const { node: id } = call;
   if (handlerIn(confirmed) === id) return serveChecks(id, index, confirmed, context);
   const isReply = (message: Message): boolean => isOfRead(message, 'MsgReadIndexResp', call.call) && message.to === id;
@@ -159,7 +161,7 @@ function caughtUpBySnapshot(id: NodeId, index: Index, received: Frame, context: 
 /** The node has the read index. It serves the read once it has applied that far and has finished the Ready that carries the index. */
 function serveChecks(id: NodeId, index: Index, received: Frame, context: WhyNotContext): readonly Check[] {
   const { frame, text } = context;
-  const { served } = text.why.not;
+  const { served } = whyNotWords(text);
   const node = nodeOf(frame.nodes, id) as NodeView;
   const { applied, term } = node;
   if (applied < index) return [check(false, 'not-applied', served.applied(id), served.notApplied(index, applied))];
@@ -173,7 +175,7 @@ function serveChecks(id: NodeId, index: Index, received: Frame, context: WhyNotC
       false,
       'disk-at-node',
       served.diskFree(id),
-      node.paused ? text.why.not.isPaused(id) : served.diskBusy(id, writeTimeLeft(node, frame)),
+      node.paused ? whyNotWords(text).isPaused(id) : served.diskBusy(id, writeTimeLeft(node, frame)),
     ),
   ];
 }

@@ -1,9 +1,11 @@
 /** Answers the question "Why does the leader not send entries to that node?" */
+
 import type { MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { firstIndexOf, lastIndexOf, nodeOf } from '#sim';
 import type { Check, CheckGroup, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { answerOf, check, isPaper, lastArrival, linkCheck, upCheck, writeTimeLeft } from './not-checks.ts';
+import { whyNotWords } from './not-words.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-sending' }>;
 type ProgressView = NodeView['progress'][number];
@@ -13,7 +15,7 @@ const ENTRY_MESSAGES: readonly MessageType[] = ['MsgApp', 'MsgSnap'];
 
 export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const { node: id, to } = asked;
   const title = words.question.sending(id, to);
   if (id === to) return { title, reason: 'self', answer: words.sending.self, checkGroups: [] };
@@ -53,7 +55,7 @@ function flyingTo({ flights }: Frame, { node, to }: Asked): number {
 /** Returns the conditions of the core's `sendAppend`, in the order in which it checks them (thesis 10.2.1, etcd). */
 function leaderCheckGroup({ node, to }: Asked, leader: NodeView, peer: ProgressView | undefined, context: WhyNotContext): CheckGroup {
   const { frame, setup, text } = context;
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const { sending } = words;
   const title = words.groupTitles.leader(node);
   const leads = check(true, '', words.thisLeads(node), words.leads(node, leader.term));
@@ -97,7 +99,7 @@ function leaderCheckGroup({ node, to }: Asked, leader: NodeView, peer: ProgressV
  * nextIndex.
  */
 function nextIndexCheck({ log }: NodeView, { next, match }: ProgressView, { text }: WhyNotContext): Check {
-  const { sending } = text.why.not;
+  const { sending } = whyNotWords(text);
   const last = lastIndexOf(log);
   if (next < firstIndexOf(log)) return check(true, '', sending.entries, sending.snapshotNeeded(firstIndexOf(log)));
   const detail = match >= last ? sending.nothing(match) : sending.nextIndex(next, last);
@@ -127,13 +129,13 @@ function hasQueuedEntries({ id }: NodeView, to: NodeId, { frame, frameAt }: WhyN
 }
 
 function availableText({ next, recentActive }: ProgressView, compacted: boolean, first: number, { text }: WhyNotContext): string {
-  const { sending } = text.why.not;
+  const { sending } = whyNotWords(text);
   if (!compacted) return sending.availableDetail(next);
   return recentActive ? sending.snapshotNeeded(first) : sending.inactive(first);
 }
 
 function entriesCheck(leader: NodeView, peer: ProgressView, { text }: WhyNotContext): Check {
-  const { sending } = text.why.not;
+  const { sending } = whyNotWords(text);
   const last = lastIndexOf(leader.log);
   if (peer.next <= last) return check(true, '', sending.entries, sending.toSend(peer.next, last));
   const done = peer.match >= last;
@@ -147,7 +149,7 @@ function entriesCheck(leader: NodeView, peer: ProgressView, { text }: WhyNotCont
 
 /** Checks the links between the leader and the follower, in both directions. */
 function networkCheckGroup({ node, to }: Asked, context: WhyNotContext): CheckGroup {
-  const { groupTitles } = context.text.why.not;
+  const { groupTitles } = whyNotWords(context.text);
   return {
     title: groupTitles.network(node, to),
     checks: [linkCheck(context, node, to, ['MsgApp', 'MsgSnap']), linkCheck(context, to, node, ['MsgAppResp'])],
@@ -156,7 +158,7 @@ function networkCheckGroup({ node, to }: Asked, context: WhyNotContext): CheckGr
 
 function followerCheckGroup({ node, to }: Asked, leader: NodeView, context: WhyNotContext): CheckGroup {
   const { frame, frameAt, setup, text } = context;
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const { sending } = words;
   const heard = lastArrival(context, node, to, ({ message }) => message.term === leader.term);
   const replied = lastArrival(context, to, node, ({ message }) => message.term === leader.term);

@@ -8,13 +8,14 @@ import { askedAt, handlerIn } from './not-calls.ts';
 import type { Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { isPaper, lookBack } from './not-checks.ts';
 import { whyNotRead } from './not-read.ts';
+import { whyNotWords } from './not-words.ts';
 import { whyNotWritten } from './not-written.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-served' }>;
 
 export function whyNotServed(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const { served, question } = text.why.not;
+  const { served, question } = whyNotWords(text);
   const call = frame.calls.find((each) => each.call === asked.call);
   if (call === undefined) return { title: question.served(''), reason: 'unknown', answer: served.gaveUp, checkGroups: [] };
   const title = question.served(opText(text, call.op));
@@ -28,7 +29,7 @@ export function whyNotServed(asked: Asked, context: WhyNotContext): WhyNot {
 
 function latestAttempt(title: string, call: ClientCall, context: WhyNotContext): WhyNot {
   const { text } = context;
-  const { served } = text.why.not;
+  const { served } = whyNotWords(text);
   const asked = askedAt(call, context);
   const produced = call.status === 'unknown' ? lookBack(context, (each) => producesResult(each, call, asked), asked.number) : undefined;
   if (produced !== undefined) return { title, reason: 'too-late', answer: served.tooLate(call.node, produced.number), checkGroups: [] };

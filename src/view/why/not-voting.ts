@@ -20,6 +20,7 @@ import {
   unsentCause,
   upCheck,
 } from './not-checks.ts';
+import { whyNotWords } from './not-words.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-voting' }>;
 /** A voter's decision about a vote request. */
@@ -27,7 +28,7 @@ type Verdict = FactOf<'VoteCast' | 'VoteRejected' | 'VoteIgnored'>;
 
 export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const { node } = asked;
   const candidate = asked.candidate > 0 ? asked.candidate : candidateFor(node, context);
   const title = words.question.voting(node, candidate);
@@ -87,7 +88,7 @@ function verdictTerm({ event }: Frame): number {
  */
 function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext): CheckGroup {
   const { text } = context;
-  const words = text.why.not.voting;
+  const words = whyNotWords(text).voting;
   const { node, candidate, term, last, candidateLast } = verdict;
   const asked = verdictTerm(found);
   const at = { frame: found.number };
@@ -108,12 +109,12 @@ function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext)
   const detail = upToDate ? words.upToDateDetail(candidate, candidateLast, last) : words.behindDetail(candidate, candidateLast, last);
   checks.push(check(upToDate, 'log-behind', words.upToDate, detail, { rule: 'isUpToDate' }));
   if (verdict.type === 'VoteCast') checks.push(...answerChecks(verdict, found, context));
-  return { title: text.why.not.groupTitles.node(node), checks };
+  return { title: whyNotWords(text).groupTitles.node(node), checks };
 }
 
 /** Checks that the voter was still free to vote for this candidate in the term `asked`. */
 function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: number, { text }: WhyNotContext): Check {
-  const words = text.why.not.voting;
+  const words = whyNotWords(text).voting;
   const laterPre = verdict.voteType === 'MsgPreVote' && asked > term;
   const leader = verdict.type === 'VoteRejected' && verdict.reason === 'leader-known';
   // An ignored request leaves the voter in its old term, whose vote would not count in the request's newer term.
@@ -135,7 +136,7 @@ function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: 
 /** Checks that a granted vote is durable, and that the reply has reached the candidate. */
 function answerChecks(verdict: Verdict, found: Frame, context: WhyNotContext): readonly Check[] {
   const { frame, text } = context;
-  const words = text.why.not.voting;
+  const words = whyNotWords(text).voting;
   const { node, candidate } = verdict;
   const term = verdictTerm(found);
   const pre = verdict.voteType === 'MsgPreVote';
@@ -173,7 +174,7 @@ function asWriting(cause: Cause | undefined): Cause | undefined {
 /** Builds the answer for a node that has not decided about a request from this candidate in the current election. */
 function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const words = text.why.not.voting;
+  const words = whyNotWords(text).voting;
   const candidateNode = nodeOf(frame.nodes, candidate);
   const stands = isCampaigning(candidateNode);
   const detail = stands
@@ -187,7 +188,7 @@ function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNo
     upCheck(context, nodeOf(frame.nodes, node), node),
     check(false, where.reason, words.asked(node), where.detail),
   ];
-  const checkGroups = [{ title: text.why.not.groupTitles.node(node), checks }, candidateCheckGroup(candidate, context)].filter(
+  const checkGroups = [{ title: whyNotWords(text).groupTitles.node(node), checks }, candidateCheckGroup(candidate, context)].filter(
     (each) => each !== undefined,
   );
   return answerOf(title, checkGroups, { reason: 'not-asked', answer: words.notAsked(candidate, node) });
@@ -198,7 +199,7 @@ function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNo
  * does before it sends requests.
  */
 function notAskedYet(node: NodeId, candidate: NodeId, context: WhyNotContext): Cause {
-  const words = context.text.why.not.voting;
+  const words = whyNotWords(context.text).voting;
   const starts = ({ facts }: Frame): boolean =>
     facts.some((fact) => (fact.type === 'BecameCandidate' || fact.type === 'BecamePreCandidate') && fact.node === candidate);
   const started = lookBack(context, starts);
@@ -214,7 +215,7 @@ function notAskedYet(node: NodeId, candidate: NodeId, context: WhyNotContext): C
 }
 
 function candidateCheckGroup(candidate: NodeId, { frame, text }: WhyNotContext): CheckGroup | undefined {
-  const words = text.why.not;
+  const words = whyNotWords(text);
   const node = nodeOf(frame.nodes, candidate);
   if (node === undefined) return undefined;
   const title = words.groupTitles.candidate(candidate);

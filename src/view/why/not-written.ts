@@ -1,4 +1,5 @@
 /** Why is there no response to this write? The node that the client asked responds when it applies the entry. */
+
 import { decodeRequest } from '#node';
 import type { Entry, EntryId, Message } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
@@ -8,13 +9,14 @@ import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from
 import type { Cause, Check, CheckGroup, WhyNot, WhyNotContext } from './not-checks.ts';
 import { check, flightText, isPaper, lookBack, upCheck } from './not-checks.ts';
 import { whyNotCommitted } from './not-committed.ts';
+import { whyNotWords } from './not-words.ts';
 
 export function whyNotWritten(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
-  const { served } = text.why.not;
+  const { served } = whyNotWords(text);
   const { sentences } = text.screen;
   const knows = knowsCheck(call, asked, context);
-  const groupOf = (...checks: readonly Check[]): CheckGroup => ({ title: text.why.not.groupTitles.node(call.node), checks });
+  const groupOf = (...checks: readonly Check[]): CheckGroup => ({ title: whyNotWords(text).groupTitles.node(call.node), checks });
   const copies = entriesOf(call, asked, context).map((entry) => ({
     entry,
     ...whyNotCommitted({ type: 'not-committed', node: call.node, ...entry }, context),
@@ -94,7 +96,7 @@ function unappended(title: string, call: ClientCall, asked: Frame, context: WhyN
 
 /** Names the step at which a log last lost the call's entry. Without such a step, the request never reached a log. */
 function lossText({ call }: ClientCall, asked: Frame, context: WhyNotContext): string {
-  const { served } = context.text.why.not;
+  const { served } = whyNotWords(context.text);
   const removedIndex = (frame: Frame): number | undefined =>
     removedEntries(frame, context.frameAt(frame.number - 1)).findLast((entry) => isOfCall(entry, call))?.index;
   const removal = lookBack(context, (frame) => removedIndex(frame) !== undefined, asked.number + 1);

@@ -4,6 +4,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { TakeButtons, type TakeProps, useDrawn } from '#ui/kit/pictures.ts';
 import { useRunIndex } from '#ui/kit/run.ts';
 import { useFrame } from '#ui/session-context.tsx';
+import { EXPORT_WORDS } from '#view/text';
 import { CALLS_WORDS } from '../text/index.ts';
 import { callsDrawing, historyScene, keyLines, xAt } from '../view/index.ts';
 import styles from './calls.module.css';
@@ -26,7 +27,9 @@ export function Picture({ busy, ...take }: TakeProps) {
     const scene = historyScene(text, calls, byKey, CALLS);
     const lines = keyLines(calls, (key) => byKey.get(key) ?? { verdict: 'checking' });
     const shown = xAt(scene.axis, frame.number, frame.time);
-    return drawn(callsDrawing(scene, lines, shown, text, text.exports.picture.over(text.history.title, 0, last.number)));
+    return drawn(
+      callsDrawing(scene, lines, shown, text, EXPORT_WORDS[text.language].exports.picture.over(text.history.title, 0, last.number)),
+    );
   };
   return (
     <>

@@ -21,6 +21,7 @@ import { Note, Row } from '#ui/kit/pages.ts';
 import { ScreenAside, useIsDesktop } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { fileStem } from '#view/export';
+import { EXPORT_WORDS } from '#view/text';
 import { CREATE_WORDS } from '../text/index.ts';
 import { AddToAssignment } from './add-to-assignment.tsx';
 import { type Analysis, analyse, findingsOf, finishedRun, useAnalysis } from './analysis.ts';
@@ -136,7 +137,8 @@ export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut
 }
 
 function FindingList({ findings, onGo }: { readonly findings: readonly Finding[]; readonly onGo: (finding: Finding) => void }): ReactNode {
-  const { create: words, exports } = useWords(CREATE_WORDS);
+  const { create: words } = useWords(CREATE_WORDS);
+  const { exports } = useWords(EXPORT_WORDS);
   return (
     <ul className={styles.findings} aria-label={words.findings} aria-live="polite">
       {findings.slice(0, FINDINGS_SHOWN).map((finding) => (
@@ -198,7 +200,8 @@ function TitleField({ draft: { source, change }, onBlur }: TitleFieldProps): Rea
 }
 
 function Foot({ draft: { id, source, read }, analysis }: { readonly draft: DraftState; readonly analysis: Analysis | undefined }) {
-  const { create: words, exports } = useWords(CREATE_WORDS);
+  const { create: words } = useWords(CREATE_WORDS);
+  const { exports } = useWords(EXPORT_WORDS);
   const run = finishedRun(analysis);
   useEffect(() => {
     // The analysis that is shown may lag behind the text, and the link must not.

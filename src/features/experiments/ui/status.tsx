@@ -6,6 +6,7 @@ import type { FileProblem, RunId } from '#scenario';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { fileProblemText } from '#view/export';
+import { EXPORT_WORDS } from '#view/text';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import { incidentText, type Report } from '../view/report.ts';
 import styles from './experiments.module.css';
@@ -77,7 +78,7 @@ export function Problem({ problems: [first] }: { readonly problems: readonly Fil
   return (
     first && (
       <p role="alert" className={styles.error}>
-        {text.exports.file.place(first.line, first.column, fileProblemText(text, first))}
+        {EXPORT_WORDS[text.language].exports.file.place(first.line, first.column, fileProblemText(text, first))}
       </p>
     )
   );

@@ -4,10 +4,12 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { isViewAvailable } from '#scenario';
 import { lazy } from '#ui/controls/loading/lazy.ts';
 import type { DialogProps } from '#ui/feature.ts';
+import { useWords } from '#ui/feature-text.ts';
 import { features } from '#ui/installed-features.ts';
 import { DownloadHint } from '#ui/kit/files.ts';
 import { SplitDialog } from '#ui/kit/pages.ts';
-import { useSession, useSetup, useText } from '#ui/session-context.tsx';
+import { useSession, useSetup } from '#ui/session-context.tsx';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 import { FileSection } from './file-section.tsx';
 import { PictureSection } from './picture-section.tsx';
@@ -27,7 +29,7 @@ const FEATURE_JOBS = features().list.flatMap(({ id, view, exportJob }) =>
 
 /** `part` names the job to begin with. */
 export function ExportDialog({ onClose, part }: DialogProps): ReactNode {
-  const { exports: words, language } = useText();
+  const { exports: words, language } = useWords(EXPORT_WORDS);
   const session = useSession();
   const setup = useSetup();
   const featureJobs = FEATURE_JOBS.filter(({ view }) => isViewAvailable(view, setup));

@@ -1,11 +1,13 @@
 /** How a scenario file is written, on one folded page. */
+
 import { FILE_CLAIMS, STEP_VERBS, VIEW_NAMES } from '#scenario';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
-import { useText } from '#ui/session-context.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 
 export function FileHelp() {
-  const { help, file } = useText().exports;
+  const { help, file } = useWords(EXPORT_WORDS).exports;
   return (
     <details className={styles.help}>
       <summary>{help.title}</summary>

@@ -1,12 +1,14 @@
 /** The scenario editor's report: the errors in its text or, once the file has been played, the result of its run. */
+
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
 import type { Finding } from '#ui/controls/editor/raft-editor.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { mayNeedUpdate } from '#ui/kit/files.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
-import { useText } from '#ui/session-context.tsx';
 import { expectationCounts, failedExpectationText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 
 /** Returns the failures, and then the warnings. */
@@ -21,7 +23,7 @@ export function findingsOfRun(text: Catalogue, { expectations, trouble, warnings
 
 /** Is empty for a run that has nothing to report. */
 function summaryOf(text: Catalogue, { expectations, trouble, warnings }: FileRun): string {
-  const { file: words } = text.exports;
+  const { file: words } = EXPORT_WORDS[text.language].exports;
   if (trouble !== undefined) return words.ended;
   return text.screen.sentences([
     ...expectationCounts(text, expectations),
@@ -38,7 +40,7 @@ interface StatusProps {
 }
 
 export function Status({ problems, file, run, findings, onGo }: StatusProps): ReactNode {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const { file: words } = text.exports;
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -73,7 +75,7 @@ export function Status({ problems, file, run, findings, onGo }: StatusProps): Re
 
 /** Lists the expectations that were met, and the scenes. */
 export function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }): ReactNode {
-  const { file: words } = useText().exports;
+  const { file: words } = useWords(EXPORT_WORDS).exports;
   const met = expectations.filter(({ ok }) => ok);
   return (
     <>

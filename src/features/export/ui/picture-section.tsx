@@ -1,16 +1,19 @@
 /** Saves the stage's current view or a drawing of the run as a picture. */
+
 import { useEffect, useState } from 'react';
 import { useView } from '#ui/current-view.ts';
+import { useWords } from '#ui/feature-text.ts';
 import { save, savedText, useWork } from '#ui/kit/files.ts';
 import { Field, Note } from '#ui/kit/pages.ts';
 import { fitsPng, PICTURE_VIEWS, type PictureView, pictureWords, pngOf, type TakeProps, ViewPicture, viewTitle } from '#ui/kit/pictures.ts';
-import { useSessionState, useText } from '#ui/session-context.tsx';
+import { useSessionState } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 import { RangeFields } from './range-fields.tsx';
 
 export function PictureSection() {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const { exports } = text;
   const { picture: words, file, tabs } = exports;
   const name = useSessionState((state) => state.name);

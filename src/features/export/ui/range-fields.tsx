@@ -1,6 +1,7 @@
 import type { FrameNumber } from '#sim';
+import { useWords } from '#ui/feature-text.ts';
 import { Field, Row } from '#ui/kit/pages.ts';
-import { useText } from '#ui/session-context.tsx';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 
 interface RangeProps {
@@ -12,7 +13,7 @@ interface RangeProps {
 }
 
 export function RangeFields({ from, to, head, onFrom, onTo }: RangeProps) {
-  const { range } = useText().exports;
+  const { range } = useWords(EXPORT_WORDS).exports;
   return (
     <Row>
       <Step label={range.from} value={from} head={head} onChange={onFrom} />

@@ -1,19 +1,22 @@
 /** Some steps of the run as text for other tools: a sequence diagram, a log with vector clocks, tables. */
+
 import { useState } from 'react';
 import type { FrameNumber } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { save, savedText } from '#ui/kit/files.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
 import { diagramRun } from '#ui/kit/pictures.ts';
-import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { BYTE_ORDER_MARK, callsCsv, fileStem, framesCsv, shivizLog } from '#view/export';
 import { mermaidText, mermaidWarning } from '#view/space-time';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 import { RangeFields } from './range-fields.tsx';
 import { PREVIEW_STEPS, TextPreview } from './text-preview.tsx';
 
 export function TextSection({ format }: { readonly format: 'mermaid' | 'shiviz' | 'tables' }) {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const { text: words, file, tabs, download } = text.exports;
   const session = useSession();
   const name = useSessionState((state) => state.name);

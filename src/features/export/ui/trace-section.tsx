@@ -3,17 +3,19 @@
 import { useState } from 'react';
 import { writeTrace } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { openTrace, Picker, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
 import { currentRun, framesOf } from '#ui/kit/run.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
-import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 import { PREVIEW_STEPS, TextPreview } from './text-preview.tsx';
 
 export function TraceSection() {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const { trace: words, file, tabs } = text.exports;
   const session = useSession();
   const name = useSessionState((state) => state.name);

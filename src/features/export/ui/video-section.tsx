@@ -1,18 +1,21 @@
 /** Saves the stage's current view as a video. */
+
 import { type ReactNode, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useView } from '#ui/current-view.ts';
+import { useWords } from '#ui/feature-text.ts';
 import { save, savedText, useWork } from '#ui/kit/files.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
 import { PicturePreview, pictureStamp, stagePicture, viewTitle } from '#ui/kit/pictures.ts';
-import { useSession, useSessionState, useSetup, useText } from '#ui/session-context.tsx';
+import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
+import { EXPORT_WORDS } from '#view/text';
 import styles from './export.module.css';
 import { canFilm, FILM_STEPS, type FilmKind, filmStage } from './film.ts';
 import { RangeFields } from './range-fields.tsx';
 
 export function VideoSection(): ReactNode {
-  const text = useText();
+  const text = useWords(EXPORT_WORDS);
   const { screen, exports } = text;
   const { picture: words, file, tabs } = exports;
   const setup = useSetup();

@@ -1,10 +1,12 @@
 /** The generated questions about logs, for practice: no student id, no score, and one after another. */
+
 import { type ReactNode, useMemo, useState } from 'react';
 import { type Destination, setRouteParameters, useRoute } from '#page/route.ts';
 import { json, tabValue } from '#page/storage.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Alert, Card, Crumbs, Page, Row } from '#ui/kit/pages.ts';
+import { COURSE_WORDS } from '#view/text';
 import { generateQuestion, QUESTION_KINDS, type QuestionKind } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { LogQuestionForm } from './log-task.tsx';
@@ -21,7 +23,8 @@ export function PracticeCards(): ReactNode {
 }
 
 export function PracticeScreen(): ReactNode {
-  const { homework: words, course } = useWords(HOMEWORK_WORDS);
+  const { homework: words } = useWords(HOMEWORK_WORDS);
+  const { course } = useWords(COURSE_WORDS);
   const { question = QUESTION_KINDS[0], number = '1', chapter, after } = useRoute().parameters;
   const kind = QUESTION_KINDS.find((each) => each === question);
   // A question that a chapter has opened returns to its place there.
@@ -99,7 +102,8 @@ interface ExerciseProps {
 }
 
 function Exercise({ kind, number, seed = number, keptAnswer, onAnswer, onNext }: ExerciseProps): ReactNode {
-  const { homework: words, course } = useWords(HOMEWORK_WORDS);
+  const { homework: words } = useWords(HOMEWORK_WORDS);
+  const { course } = useWords(COURSE_WORDS);
   const question = useMemo(
     () => generateQuestion({ question: kind, nodes: 5, ...(kind === 'entry' && { generator: 2 }) }, seed),
     [kind, seed],

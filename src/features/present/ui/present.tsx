@@ -2,11 +2,12 @@
 
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
+import { useWords } from '#ui/feature-text.ts';
 import { ShowLogsButton, useIsFreePlay, useIsManual, useSlide } from '#ui/kit/free-play.ts';
 import { focusContent } from '#ui/kit/screens.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, NextSlidePictures, RESUME_DECK, SlideAnnouncer, TextSlide } from '#ui/kit/slides.ts';
 import { useComparison, useIsStoryLoading, useShowScene } from '#ui/kit/stage.tsx';
-import { useText } from '#ui/session-context.tsx';
+import { COURSE_WORDS } from '#view/text';
 import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
 import { ComparedOr } from './compared-or.tsx';
 import { Footer } from './footer.tsx';
@@ -40,7 +41,7 @@ export function Present(): ReactNode {
 }
 
 function Presentation({ place }: { readonly place: DeckPlace | undefined }): ReactNode {
-  const { present, course } = useText();
+  const { present, course } = useWords(COURSE_WORDS);
   const lesson = usePresentedLesson();
   const hasVotes = useMemo(() => lesson !== null && asksQuestions(lesson), [lesson]);
   const part = place?.deck.parts[place.position];

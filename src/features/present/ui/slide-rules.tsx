@@ -1,9 +1,12 @@
 /** Lists the rules that a slide states, by their titles. */
+
 import type { ReactNode } from 'react';
 import { MenuItem } from '#ui/controls/menu.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { openRule, RuleMenu, rulesOfPart, rulesOfSlide } from '#ui/kit/rules.ts';
 import type { DeckPart } from '#ui/kit/slides.ts';
-import { useSession, useText } from '#ui/session-context.tsx';
+import { useSession } from '#ui/session-context.tsx';
+import { COURSE_WORDS } from '#view/text';
 
 export function SlideRules({ slideText }: { readonly slideText: string }): ReactNode {
   return <RuleMenu rules={rulesOfSlide(slideText)} opensUp />;
@@ -12,7 +15,7 @@ export function SlideRules({ slideText }: { readonly slideText: string }): React
 /** The controls of a run leave no room for another menu, so its rules are items of More. */
 export function RuleItems({ part }: { readonly part: DeckPart }): ReactNode {
   const session = useSession();
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   return rulesOfPart(part).map((rule) => (
     <MenuItem
       key={rule.id}

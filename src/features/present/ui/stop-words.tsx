@@ -4,9 +4,11 @@ import type { ReactNode } from 'react';
 import { type AudienceAnswer, type CourseRun, decisionWords, saidIn, situationText } from '#scenario';
 import { isPaced } from '#session';
 import { SlidePlace, SlideTitle } from '#ui/controls/slide-frame.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { nextTitleOf, titleOf, useLessonOnStage, withWholeAssignments } from '#ui/kit/lesson.ts';
 import { useIsOnTheWay } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
+import { COURSE_WORDS } from '#view/text';
 import cards from './card.module.css';
 import { useSlideNarration } from './playback-words.ts';
 import styles from './present.module.css';
@@ -115,7 +117,7 @@ function Told({ run, step, isEnd, answers }: PresentedStop) {
 
 /** The last slide of a lesson, which names the next one. */
 function End({ run }: { readonly run: CourseRun }) {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course, present } = text;
   const next = nextTitleOf(text, run);
   const line = next === undefined ? course.done : present.nextLesson(next);

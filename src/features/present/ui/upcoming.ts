@@ -9,6 +9,7 @@ import { describeStep } from '#ui/kit/run.ts';
 import { type DeckPart, type DeckPlace, lessonStill, type Still, slideLayoutOf } from '#ui/kit/slides.ts';
 import { storyOf } from '#ui/kit/stage.tsx';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import { presentedStop, presentedStops } from './presented-lesson.ts';
 import { presentedScenes, sceneAhead } from './show.ts';
 import { coversSlide } from './story-navigator.ts';
@@ -35,7 +36,7 @@ export function upcomingSlide(session: Session, text: Catalogue, place: DeckPlac
   if (scene !== undefined && stop !== undefined) return stopOf(text, scene.run, stop);
   if (place === undefined) return scene === undefined ? upcomingScene(session, text) : { title: nextTitleOf(text, scene.run) ?? '' };
   const rule = nextStory(place);
-  if (rule !== undefined) return { title: text.course.ruleStory(rule[text.language].title) };
+  if (rule !== undefined) return { title: COURSE_WORDS[text.language].course.ruleStory(rule[text.language].title) };
   const part = place.deck.parts[place.position + 1];
   // The speaker window does not compute an experiment a second time.
   if (part === undefined || part.type === 'experiment') return { title: part?.title ?? '' };

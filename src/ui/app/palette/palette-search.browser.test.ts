@@ -1,4 +1,5 @@
 /** The ranking of the real commands. Their modules read the document when they load, so this cannot run in Node. */
+import { COURSE_WORDS } from '#view/text';
 import { listedScenarios } from '../../state/library.ts';
 import '#testkit/page-features';
 import { expect, test } from 'vitest';
@@ -64,7 +65,7 @@ const givesCommand = (query) => {
 };
 
 test('no title of a scenario or a chapter, followed by Enter, gives a command', () => {
-  const titles = [...listedScenarios(EN), ...Object.values(EN.course.chapters)].map(({ title }) => title);
+  const titles = [...listedScenarios(EN), ...Object.values(COURSE_WORDS.en.course.chapters)].map(({ title }) => title);
   expect(titles.length).toBeGreaterThan(100);
   expect(titles.filter(givesCommand)).toEqual([]);
 });

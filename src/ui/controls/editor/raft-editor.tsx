@@ -6,6 +6,7 @@ import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin } from '@codemirror/view';
 import { type FocusEventHandler, type Ref, useEffect, useMemo, useState } from 'react';
+import { EXPORT_WORDS } from '#view/text';
 import { useWords } from '../../feature-text.ts';
 import { CodeEditor, type CodeEditorHandle } from './code-editor.tsx';
 import styles from './raft-editor.module.css';
@@ -35,7 +36,8 @@ interface RaftEditorProps {
 }
 
 export function RaftEditor({ label, value, findings, onChange, onBlur, ref }: RaftEditorProps) {
-  const { exports, syntax } = useWords(EDITOR_WORDS);
+  const { syntax } = useWords(EDITOR_WORDS);
+  const { exports } = useWords(EXPORT_WORDS);
   const [help, setHelp] = useState<Help>();
   const [view, setView] = useState<EditorView>();
   const extensions = useMemo(

@@ -1,10 +1,12 @@
 /** The parts of an exercise. It shows the situation in a `Box`, then the answer, and then the explanation. */
+
 import { type ComponentProps, type ReactNode, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { reveal } from '../../controls/offer-focus.ts';
 import { Box, Note } from '../../controls/screens/section.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import styles from './exercise.module.css';
 
 /** Takes no room while it is empty, so that it can be a live region from the start. */
@@ -29,7 +31,7 @@ interface ChoiceExerciseProps {
 
 export function ChoiceExercise(props: ChoiceExerciseProps): ReactNode {
   const { situation, question, options, isMultiple = false, answer, isRight, note, onAnswer, children } = props;
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const name = useId();
   const [picked, setPicked] = useState<readonly string[]>([]);
   const pick = (value: string, isOn: boolean): void =>

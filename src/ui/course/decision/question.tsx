@@ -2,14 +2,15 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type ActionPart, actionOf, correctionsOf, type Decision, decisionWords, harmOf, type NodeAction, wrongParts } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { useKeptState } from '../../controls/kept-state.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { offerFocus, reveal } from '../../controls/offer-focus.ts';
 import { Row } from '../../controls/screens/section.tsx';
+import { useWords } from '../../feature-text.ts';
 import { features } from '../../installed-features.ts';
-import { useText } from '../../session-context.tsx';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { Explanation } from './exercise.tsx';
 import styles from './form.module.css';
@@ -30,7 +31,7 @@ interface DecisionQuestionProps {
 }
 
 export function DecisionQuestion({ decision, question, place, onTry, onContinue, onHarm }: DecisionQuestionProps): ReactNode {
-  const { language, course } = useText();
+  const { language, course } = useWords(COURSE_WORDS);
   const words = decisionWords(language);
   const [unfinished, setUnfinished] = useKeptState<NodeAction>(JSON.stringify(['lesson', decision]));
   const [submitted, setSubmitted] = useState<NodeAction>();

@@ -1,9 +1,12 @@
 /** The card of a run, round, challenge or misconception, with the learner's progress. */
+
 import type { ReactNode } from 'react';
 import { decisionWords, readRoundId, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import { Icon } from '../../controls/icon.tsx';
 import { Card } from '../../controls/screens/card.tsx';
+import { useWords } from '../../feature-text.ts';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
 import { type Activity, activitiesOf, type Chapter } from '../content/chapters/chapters.ts';
@@ -39,7 +42,7 @@ export function ActivityCard({ of: activity, label }: { readonly of: Activity; r
 }
 
 export function ChapterMark({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const progress = useProgress();
   const { status, done, total } = chapterProgress(progress, chapter);
   if (status === 'begun') return <small>{words.partlyDone(done, total)}</small>;
@@ -48,7 +51,7 @@ export function ChapterMark({ chapter }: { readonly chapter: Chapter }): ReactNo
 
 /** The tick is filled only if no question needed a second try. */
 export function StatusMark({ status, answers }: { readonly status: ActivityStatus; readonly answers: FirstAnswers }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   if (status !== 'done') return status === 'begun' && <small>{words.begun}</small>;
   const isFlawless = answers.right === answers.total;
   const label = isFlawless ? words.finished : words.finishedWithMistakes;
@@ -59,10 +62,8 @@ export function StatusMark({ status, answers }: { readonly status: ActivityStatu
   );
 }
 
-export function describeActivity(
-  { course: words, language }: Catalogue,
-  { id, kind }: Activity,
-): { readonly title: string; readonly about: string } {
+export function describeActivity({ language }: Catalogue, { id, kind }: Activity): { readonly title: string; readonly about: string } {
+  const { course: words } = COURSE_WORDS[language];
   const file = builtInFile(id);
   if (file === undefined) {
     const { titles, about } = decisionWords(language);

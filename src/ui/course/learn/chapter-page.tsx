@@ -1,10 +1,12 @@
 /** One chapter of Learn: its explanations and activities in reading order, then its optional ones. */
+
 import { Fragment, type ReactNode } from 'react';
+import { COURSE_WORDS } from '#view/text';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { Cards } from '../../controls/screens/card.tsx';
 import { Crumbs, Page } from '../../controls/screens/page.tsx';
 import { Section } from '../../controls/screens/section.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { type Activity, type Chapter, chapterNumber, isEtcdChapter } from '../content/chapters/chapters.ts';
 import { activityIntroduction } from '../content/chapters/sections.ts';
 import { minutesOf } from '../lesson/chapter-minutes.ts';
@@ -22,7 +24,7 @@ import { Neighbours, toPart } from './ways-on.tsx';
 const PAPER = 'https://raft.github.io/raft.pdf';
 
 export function ChapterPage({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { title, about } = text.course.chapters[chapter.id];
   const outline = useChapterOutline(chapter.id);
   return (
@@ -64,7 +66,7 @@ export function ChapterPage({ chapter }: { readonly chapter: Chapter }): ReactNo
 }
 
 function ChapterFacts({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const { book, sections, inPaper } = useText().course;
+  const { book, sections, inPaper } = useWords(COURSE_WORDS).course;
   const { paper } = chapter;
   const course = isEtcdChapter(chapter) ? { title: sections.etcd, to: toPart('etcd') } : { title: book.title, to: toPart() };
   return (
@@ -84,7 +86,7 @@ function ChapterFacts({ chapter }: { readonly chapter: Chapter }): ReactNode {
 
 /** A run plays in place, unless the learner left the lesson that it replaces halfway. Other activities have their own screens. */
 function ChapterActivity({ activity, chapter }: { readonly activity: Activity; readonly chapter: Chapter }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const progress = useProgress();
   const kind = activity.kind === 'decide' || activity.kind === 'challenges' ? activity.kind : 'lessons';
   const resumes = statusOf(progress, activity) === 'begun' && lessonToResume(progress, activity) !== undefined;

@@ -1,5 +1,7 @@
 /** The sections of a chapter, as its contents list them. An id is the value of the parameter `section`. */
+
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import type { Activity, Chapter } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
 
@@ -13,7 +15,8 @@ interface OptionalSection extends ListedSection {
   readonly activities: readonly Activity[];
 }
 
-export function optionalSections({ course: words }: Catalogue, { practice = [], misconceptions }: Chapter): readonly OptionalSection[] {
+export function optionalSections({ language }: Catalogue, { practice = [], misconceptions }: Chapter): readonly OptionalSection[] {
+  const { course: words } = COURSE_WORDS[language];
   const sections = [
     { id: 'extra-practice', title: words.extraPractice, about: words.aboutExtraPractice, activities: practice },
     { id: 'misconceptions', title: words.kinds.misconceptions, about: words.aboutMisconceptions, activities: misconceptions },

@@ -1,6 +1,9 @@
 /** The contents of Learn: both courses and the further material, with the reader's progress. */
+
 import { type ReactNode, useMemo } from 'react';
+import { COURSE_WORDS } from '#view/text';
 import { ContentsGroup, ContentsItem } from '../../controls/screens/contents.tsx';
+import { useWords } from '../../feature-text.ts';
 import { useText } from '../../session-context.tsx';
 import { type Chapter, COURSE_CHAPTERS, chapterNumber, isEtcdChapter } from '../content/chapters/chapters.ts';
 import { ETCD_CHAPTERS } from '../content/etcd/chapters.ts';
@@ -14,7 +17,7 @@ import { type FurtherPart, SUMMARY, toChapter, toPart } from './ways-on.tsx';
 
 /** Only the course of the open page lists its chapters. */
 export function CourseContents({ open }: { readonly open: Chapter | FurtherPart | typeof SUMMARY | 'overview' }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const progress = useProgress();
   const isInEtcd = typeof open === 'object' ? isEtcdChapter(open) : open === 'etcd';
   const items = (chapters: readonly Chapter[]): ReactNode =>

@@ -2,14 +2,15 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { currentVisit, useRoute } from '#page/route.ts';
+import { COURSE_WORDS } from '#view/text';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Card, Cards } from '../../controls/screens/card.tsx';
 import { Page } from '../../controls/screens/page.tsx';
 import { hasPosition } from '../../controls/screens/scroll-position.ts';
 import { Alert, Row, Section } from '../../controls/screens/section.tsx';
+import { useWords } from '../../feature-text.ts';
 import { StoredWork } from '../../files/stored-work.tsx';
 import { features } from '../../installed-features.ts';
-import { useText } from '../../session-context.tsx';
 import { ALL_CHAPTERS, activitiesOf, type Chapter, CORE_CHAPTERS, COURSE_CHAPTERS, chapterNumber } from '../content/chapters/chapters.ts';
 import { ETCD_CHAPTERS } from '../content/etcd/chapters.ts';
 import { minutesOf } from '../lesson/chapter-minutes.ts';
@@ -47,7 +48,7 @@ export function LearnScreen(): ReactNode {
 }
 
 function Overview({ unknownChapter }: { readonly unknownChapter: string | undefined }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const progress = useProgress();
   const place = placeToContinue(progress);
   const isStart = COURSE_CHAPTERS.every((chapter) => chapterProgress(progress, chapter).status === 'new');
@@ -92,7 +93,7 @@ function Overview({ unknownChapter }: { readonly unknownChapter: string | undefi
 
 /** Reading alone is not progress, so Continue would not lead back to a half-read chapter. */
 function LastRead(): ReactNode {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const position = useLastPosition();
   const chapter = ALL_CHAPTERS.find(({ id }) => id === position?.chapter);
   const section = chapter && listedSections(text, chapter).find(({ id }) => id === position?.section);
@@ -107,7 +108,7 @@ function LastRead(): ReactNode {
 }
 
 function FurtherPage({ name }: { readonly name: FurtherPart }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const lead = name === 'etcd' ? words.aboutEtcd : words.aboutFurther[name];
   return (
     <Page title={words.sections[name]} lead={lead} contents={<CourseContents open={name} />}>
@@ -137,7 +138,7 @@ interface PartProps {
 }
 
 function Part({ name, note, children }: PartProps): ReactNode {
-  const title = useText().course.sections[name];
+  const title = useWords(COURSE_WORDS).course.sections[name];
   const route = useRoute();
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -161,7 +162,7 @@ function ChapterCards({ chapters }: { readonly chapters: readonly Chapter[] }): 
 }
 
 function ChapterCard({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const { title, about } = words.chapters[chapter.id];
   const answers = firstAnswers(useProgress(), activitiesOf(chapter));
   const score = answers.total === 0 ? [] : [words.firstAnswers(answers.right, answers.total)];

@@ -1,10 +1,13 @@
 /** The cards of Practice in Learn: a round for each role, and the generated questions of features. */
+
 import type { ReactNode } from 'react';
 import { decisionWords, ROLE_KINDS, ROUND_ROLES, type RoundRole } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { Icon } from '../../controls/icon.tsx';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { Card, Cards } from '../../controls/screens/card.tsx';
 import { Section } from '../../controls/screens/section.tsx';
+import { useWords } from '../../feature-text.ts';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
@@ -17,7 +20,7 @@ const FEATURE_CARDS = features()
   .map(({ id }) => ({ id, Questions: lazy(async () => (await features().fetchScreen(id)).PracticeCards ?? (() => null)) }));
 
 export function PracticeCards(): ReactNode {
-  const { book } = useText().course;
+  const { book } = useWords(COURSE_WORDS).course;
   return (
     <>
       <Section title={book.decisions}>

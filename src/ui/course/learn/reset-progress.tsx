@@ -1,15 +1,17 @@
 /** Erases the course's progress, which can be undone until the page is closed. */
+
 import type { ReactNode } from 'react';
 import { create } from 'zustand';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { restoreProgress } from '../../state/stored-progress.ts';
 import { forgetProgress, type Progress, useProgress } from '../lesson/progress.ts';
 
 const useErased = create<{ readonly erased: Progress | undefined }>(() => ({ erased: undefined }));
 
 export function ResetProgress(): ReactNode {
-  const { course: words, storedWork } = useText();
+  const { course: words, storedWork } = useWords(COURSE_WORDS);
   const progress = useProgress();
   const { erased } = useErased();
   const hasProgress = Object.keys(progress).length > 0;

@@ -1,11 +1,13 @@
 /** A section of a chapter: the problem, the rule in a box, and the reasons, with their pictures, pairs and proofs. */
+
 import type { ReactNode } from 'react';
 import { PROGRESS_EDGES } from '#view/inspector';
+import { COURSE_WORDS } from '#view/text';
 import { ManualLink } from '../../controls/manual-link.tsx';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { PageLink } from '../../controls/screens/page-link.tsx';
+import { useWords } from '../../feature-text.ts';
 import { ProgressMachine } from '../../panels/inspector/progress-machine.tsx';
-import { useText } from '../../session-context.tsx';
 import type { Chapter, Explanation } from '../content/chapters/chapters.ts';
 import { courseSection } from '../content/chapters/sections.ts';
 import { isProofId, type PlacedPicture, pairsIn, splitAtPictures } from '../content/pictures/pictures.ts';
@@ -31,7 +33,7 @@ export function Prose({ text }: { readonly text: string }): ReactNode {
 
 export function ExplanationSection({ explanation, chapter }: { readonly explanation: Explanation; readonly chapter: Chapter }): ReactNode {
   const { id, logQuestions = [], hasProgressDiagram, linksToSourceIndex } = explanation;
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   const { title, problem, rule, reason } = courseSection(id, language);
   const pairs = pairsIn([problem, rule, reason].join('\n'));
 

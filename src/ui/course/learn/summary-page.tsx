@@ -1,11 +1,13 @@
 /** The end of the course: the safety argument, and each rule with what it protects. It prints on one page. */
+
 import { type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Page } from '../../controls/screens/page.tsx';
 import { Row, Section } from '../../controls/screens/section.tsx';
+import { useWords } from '../../feature-text.ts';
 import { usePrintedPage } from '../../files/share/printed-page.ts';
-import { useText } from '../../session-context.tsx';
 import { courseSection } from '../content/chapters/sections.ts';
 import { proofText } from '../content/proofs/words.ts';
 import { ProofLines } from '../slides/proof/lines.tsx';
@@ -16,7 +18,7 @@ import { ruleTable } from './rule-table.ts';
 import { ContinueWithEtcd, SUMMARY } from './ways-on.tsx';
 
 export function SummaryPage(): ReactNode {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course: words, language } = text;
   const argument = courseSection('summary-argument', language);
   const proof = proofText('proof-leader-completeness', language);

@@ -1,9 +1,11 @@
 /** The addresses of Learn's pages, and the links that lead from one chapter to its neighbours. */
+
 import type { ReactNode } from 'react';
 import { type Destination, navigate } from '#page/route.ts';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Card, Cards } from '../../controls/screens/card.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { ALL_CHAPTERS, type Chapter, chapterAfter, isEtcdChapter } from '../content/chapters/chapters.ts';
 import styles from './chapter.module.css';
 
@@ -24,7 +26,7 @@ export function toPart(part?: FurtherPart): Destination {
 }
 
 export function ContinueWithEtcd(): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   return (
     <Button kind="strong" onClick={() => navigate(toPart('etcd'))}>
       {words.continueWith(words.sections.etcd)}
@@ -33,7 +35,7 @@ export function ContinueWithEtcd(): ReactNode {
 }
 
 export function Neighbours({ chapter }: { readonly chapter: Chapter }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const previous = ALL_CHAPTERS.find((each) => chapterAfter(each) === chapter);
   const next = chapterAfter(chapter);
   const afterCourse = isEtcdChapter(chapter)

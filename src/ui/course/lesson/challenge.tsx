@@ -5,13 +5,15 @@ import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, commandCount, saidIn } from '#scenario';
 import { type Command, nodeOf } from '#sim';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { focusContent, reveal } from '../../controls/offer-focus.ts';
 import { withWholeAssignments } from '../../controls/whole-assignments.ts';
+import { useWords } from '../../feature-text.ts';
 import { BareStrip } from '../../playback/narration/strip.tsx';
-import { useFrame, useSessionState, useText } from '../../session-context.tsx';
+import { useFrame, useSessionState } from '../../session-context.tsx';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { openDialog } from '../../state/page-dialogs.ts';
 import { type ChallengeRule, useShowScene } from '../../state/stage-scene.ts';
@@ -53,7 +55,7 @@ interface ChallengeProps {
 }
 
 function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course: words, language } = text;
   const { of, file } = run;
   const { used, progress, outcome, loss } = attempt;
@@ -123,7 +125,7 @@ function OpenChallenge({ run, attempt }: ChallengeProps): ReactNode {
 
 /** `children` stand between Undo and Start again. */
 function ChallengeHead({ run, attempt, children }: ChallengeProps & { readonly children: ReactNode }): ReactNode {
-  const { course: words, screen, language } = useText();
+  const { course: words, screen, language } = useWords(COURSE_WORDS);
   const { of, file } = run;
   const title = saidIn(file.title, file, language);
   const { challenge } = file.course;
@@ -151,7 +153,7 @@ function ChallengeHead({ run, attempt, children }: ChallengeProps & { readonly c
 
 /** A vote is split once the nodes have voted, which can be before the candidates' tallies show it. */
 function PendingVotesNote(): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const { flights, nodes } = useFrame();
   const isPending = flights.some(
     ({ message }) => message.type === 'MsgVoteResp' && !message.reject && nodeOf(nodes, message.to)?.state === 'StateCandidate',
@@ -165,7 +167,8 @@ function showGoal(goal: HTMLElement | null): void {
 }
 
 /** Empty while the attempt is open. */
-function verdictText({ course: words, language }: Catalogue, { run, attempt: { outcome, loss } }: ChallengeProps, best: number): string {
+function verdictText({ language }: Catalogue, { run, attempt: { outcome, loss } }: ChallengeProps, best: number): string {
+  const { course: words } = COURSE_WORDS[language];
   if (outcome.type === 'solved') return run.file.course.conclusion ? words.solvedBriefly : words.solved(outcome.commands, best);
   if (outcome.type === 'forbidden') return words.refused(outcome.command);
   if (outcome.type === 'other-setup') return words.otherSetup;

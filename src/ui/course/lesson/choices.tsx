@@ -5,7 +5,9 @@ import type { NodeId } from '#raft';
 import type { Choice, Question } from '#scenario';
 import { nodeOf } from '#sim';
 import { roleOf, timerMillis } from '#view/frame';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
+import { useWords } from '../../feature-text.ts';
 import { useFrame, useSession, useSetup, useText } from '../../session-context.tsx';
 import styles from './lesson.module.css';
 
@@ -20,7 +22,7 @@ interface ChoicesProps {
 }
 
 export function Choices({ question, isGraded, submitted, onChoose }: ChoicesProps) {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const { text, choices } = question;
   const nodeName = useNodeName();
   const [picked, setPicked] = useState<Choice>();

@@ -1,10 +1,12 @@
 /** Closes a lesson, a round or a challenge. One that belongs to a chapter returns to its place there. */
+
 import type { ReactNode } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { leaveLesson, type OpenLesson, openedLesson } from '../../state/open-lesson.ts';
 import { openChapter, placeInChapter } from './continue-chapter.tsx';
 
@@ -19,7 +21,7 @@ export function closeLesson(): void {
 }
 
 export function CloseButton({ of }: { readonly of: OpenLesson }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   return (
     <Button kind="icon" label={placeInChapter(of.returnsTo ?? of) ? words.backToChapter : words.leave} onClick={closeLesson}>
       <Icon name="close" />

@@ -1,9 +1,11 @@
 /** The way from an activity back into its chapter. */
+
 import type { ReactNode } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import type { OpenLesson } from '../../state/open-lesson.ts';
 import { chapterOf, listedEditionOf } from '../content/chapters/chapters.ts';
 import type { ChapterPlace } from './chapter-progress.ts';
@@ -21,7 +23,7 @@ export function placeInChapter(of: OpenLesson): ChapterPlace | undefined {
 }
 
 export function ContinueChapter({ place, isStart = false }: { readonly place: ChapterPlace; readonly isStart?: boolean }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   return (
     <Button kind="strong" onClick={() => openChapter(place)}>
       {words[isStart ? 'startWith' : 'continueWith'](words.chapters[place.chapter.id].title)}

@@ -3,16 +3,17 @@
 import { isEmbedded } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
 import { COURSE_KINDS, editableCopy } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import type { OpenLesson } from '../../state/open-lesson.ts';
 import { builtInSource } from './course-content.ts';
 import styles from './lesson.module.css';
 
 /** `inHead`: the small form for the lesson's header. There is no button in an embed, in practice, or where a host has opened the lesson. */
 export function EditCopy({ of, inHead = false }: { readonly of: OpenLesson; readonly inHead?: boolean }) {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   const isOffered = of.host === undefined && COURSE_KINDS.some((kind) => kind === of.kind) && !isEmbedded();
   if (!isOffered) return null;
   return (

@@ -7,8 +7,10 @@ import { linkForStudents } from '#page/student-address.ts';
 import type { CourseId } from '#scenario';
 import { decisionWords, readRoundId } from '#scenario';
 import { reportRefusal } from '#session';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Announcer } from '../../controls/notices/announcer.tsx';
+import { useWords } from '../../feature-text.ts';
 import { copyText } from '../../files/share/copy.ts';
 import { LocalAddress } from '../../files/share/local-address.tsx';
 import { useSession, useText } from '../../session-context.tsx';
@@ -24,7 +26,7 @@ import { answerKept, nextRound, useProgress } from './progress.ts';
 import { lessonLink, nextTitleOf } from './titles.ts';
 
 export function End({ run }: { readonly run: OpenRun }) {
-  const { course, language } = useText();
+  const { course, language } = useWords(COURSE_WORDS);
   const { of, steps } = run;
   const round = decisionWords(language);
   const words = of.kind === 'decide' ? { ...course, done: round.roundDone, score: round.score } : course;
@@ -87,7 +89,7 @@ function NextRound({ of, kind }: { readonly of: CourseId; readonly kind: 'strong
 }
 
 function AfterRound({ of }: { readonly of: CourseId }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   return (
     <>
       <NextRound of={of} kind="strong" />
@@ -99,7 +101,7 @@ function AfterRound({ of }: { readonly of: CourseId }): ReactNode {
 
 function WaysOn({ run }: { readonly run: OpenRun }) {
   const session = useSession();
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course: words } = text;
   const { file, next, of } = run;
   const { also } = file.course;
@@ -130,7 +132,7 @@ function WaysOn({ run }: { readonly run: OpenRun }) {
 
 /** Short enough for an answer in a forum. */
 function CopyLink({ of }: { readonly of: CourseId }) {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const [isCopied, setCopied] = useState(false);
   const link = new URL(lessonLink(of), currentUrl()).href;
   const copy = async () => {

@@ -1,8 +1,10 @@
 /** The Back and Next buttons of a lesson. Where nothing is asked, a pointer's user goes on automatically once the text has been read. */
+
 import { type CSSProperties, type ReactNode, type Ref, useEffect, useState } from 'react';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import styles from './lesson.module.css';
 
 interface StepButtonsProps {
@@ -17,7 +19,7 @@ interface StepButtonsProps {
 }
 
 export function StepButtons({ nextRef, nextLabel, reading, onBack, onNext }: StepButtonsProps): ReactNode {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   return (
     <div className={styles.stepButtons} data-density="roomy">
       <Button aria-disabled={onBack === undefined} onClick={onBack}>

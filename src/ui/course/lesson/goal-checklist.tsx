@@ -1,9 +1,11 @@
 /** The parts of a challenge's goal, each marked as met or unmet, and for how long a timed goal has held. */
+
 import { type GoalProgress, type ScenarioFile, saidIn } from '#scenario';
 import type { VirtualTime } from '#sim';
+import { COURSE_WORDS } from '#view/text';
 import { TextButton } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { challengeControls } from '../../state/challenge-controls.ts';
 import own from './challenge.module.css';
 import styles from './lesson.module.css';
@@ -22,7 +24,7 @@ function seconds(micros: VirtualTime): string {
 }
 
 export function GoalChecklist({ file, progress: { met, heldMicros } }: GoalChecklistProps) {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   const { parts = [], micros = 0 } = file.course.reached ?? {};
   const { skipToVerdict } = challengeControls.useValue();
   const items = [

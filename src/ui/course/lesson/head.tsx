@@ -1,7 +1,8 @@
 /** The header of a lesson: its title, a dot for each scene, and the ways back. */
 
 import type { ReactNode } from 'react';
-import { useText } from '../../session-context.tsx';
+import { COURSE_WORDS } from '#view/text';
+import { useWords } from '../../feature-text.ts';
 import { AlgorithmName } from './algorithm-name.tsx';
 import { CloseButton } from './close-button.tsx';
 import type { OpenRun } from './course-run.ts';
@@ -19,7 +20,7 @@ interface HeadProps {
 }
 
 export function Head({ run, shown, onGo, children }: HeadProps) {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course: words } = text;
   const { steps, of } = run;
   // A step inside a node belongs to the scene before it. A round has one dot for each decision.

@@ -10,6 +10,7 @@ import type { NodeId } from '#raft';
 import { allowsCommand, type ScenarioFile } from '#scenario';
 import type { Command } from '#sim';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 
 /** The parts of a challenge that the advice may read. */
 export type Task = Pick<ScenarioFile, 'course' | 'view'>;
@@ -48,7 +49,7 @@ function nodeCommands(node: NodeId, isManual: boolean): readonly Command[] {
 
 /** Returns the advice for the start of a challenge. */
 export function howToBegin(text: Catalogue, task: Task, situation: Situation): string {
-  const { howToAct: words } = text.course;
+  const { howToAct: words } = COURSE_WORDS[text.language].course;
   const { isTouchScreen, isManual, hasWaitingMessage } = situation;
   if (task.view?.name === 'etcd') return words.terminal;
 
@@ -63,7 +64,7 @@ export function howToBegin(text: Catalogue, task: Task, situation: Situation): s
 
 /** Returns the advice once the player has begun. `given` holds the player's commands, and `unmetGoal` explains what the attempt lacks. */
 export function howToContinue(text: Catalogue, task: Task, situation: Situation, given: readonly Command[], unmetGoal: string): string {
-  const { howToAct: words } = text.course;
+  const { howToAct: words } = COURSE_WORDS[text.language].course;
   const hasWritten = given.some((command) => command.type === 'request' && command.op.type === 'put');
   // Until the write exists, an explanation of the goal would describe an entry that is not there.
   if (task.view?.name !== 'etcd' && asksFor(task, 'put') && !hasWritten) return words.write(text.views.shortActs.write);
@@ -76,7 +77,10 @@ export function howToContinue(text: Catalogue, task: Task, situation: Situation,
 }
 
 /** Returns the general advice, which names the places of the allowed commands, but no command. */
-function whereCommandsAre({ course: { howToAct: words } }: Catalogue, { course }: Task, { isTouchScreen, isManual }: Situation): string {
+function whereCommandsAre({ language }: Catalogue, { course }: Task, { isTouchScreen, isManual }: Situation): string {
+  const {
+    course: { howToAct: words },
+  } = COURSE_WORDS[language];
   const memberVerbs = course.may?.filter((verb) => MEMBER_VERBS.includes(verb)) ?? [];
   if (memberVerbs.length === course.may?.length) return words.details;
   const hasMembers = memberVerbs.length > 0;
@@ -89,7 +93,7 @@ function whereCommandsAre({ course: { howToAct: words } }: Catalogue, { course }
 
 /** Returns the advice for a message that waits in manual mode. */
 export function howToChooseMessage(text: Catalogue, task: Task, isTouchScreen: boolean): string {
-  const { howToAct: words } = text.course;
+  const { howToAct: words } = COURSE_WORDS[text.language].course;
   if (asksFor(task, 'deliver')) return isTouchScreen ? words.tapToDeliver : words.clickToDeliver;
   return isTouchScreen ? words.tapMessage : words.pointAtMessage;
 }

@@ -1,9 +1,10 @@
 /** The area above the picture while a lesson or a challenge is open. */
 
 import { courseFile } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { UpdateOffer } from '../../controls/notices/update-offer.tsx';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { namesLogsView } from '../../stage/board/proportion.ts';
 import { leaveLesson, type OpenLesson } from '../../state/open-lesson.ts';
 import { useScreenIsReady } from '../../state/pending-stage.ts';
@@ -26,7 +27,7 @@ export function Lesson({ open }: { readonly open: OpenLesson }) {
 }
 
 function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: string }) {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const { next, closing } = open.host ?? {};
   useShowScene({ isHidden: true, isBroken: true });
   return (

@@ -1,8 +1,9 @@
 import type { Place, Question } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { withWholeAssignments } from '../../controls/whole-assignments.ts';
-import { useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
 import { openTab } from '../../tabs.ts';
 import styles from './lesson.module.css';
 import { verdictOf } from './verdict.ts';
@@ -30,7 +31,7 @@ export function StepText({
   onAgain,
   onStay,
 }: StepTextProps) {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course: words } = text;
   const { mistake, answer = '' } = asked === undefined ? {} : verdictOf(text, asked, guess);
   return (

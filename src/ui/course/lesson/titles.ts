@@ -1,9 +1,12 @@
 /** What lessons are called, in the language of the page, and where they are found. */
+
 import { type CourseId, type CourseRun, courseFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import type { OpenLesson } from '../../state/open-lesson.ts';
 
-export function titleOf({ course, language }: Catalogue, { of, file }: Pick<CourseRun, 'of' | 'file'>): string {
+export function titleOf({ language }: Catalogue, { of, file }: Pick<CourseRun, 'of' | 'file'>): string {
+  const { course } = COURSE_WORDS[language];
   // Learn numbers its chapters, so a built-in lesson shows no number of its own.
   const number = of.source === undefined ? undefined : file.course.lesson;
   return of.kind === 'practice' ? course.kinds.practice : course.title(number, saidIn(file.title, file, language));
@@ -12,7 +15,7 @@ export function titleOf({ course, language }: Catalogue, { of, file }: Pick<Cour
 /** Undefined: nothing follows. */
 export function nextTitleOf(text: Catalogue, { next: of, of: open }: CourseRun & { readonly of: OpenLesson }): string | undefined {
   if (open.host !== undefined) return open.host.next?.title;
-  if (of?.kind === 'practice') return text.course.another;
+  if (of?.kind === 'practice') return COURSE_WORDS[text.language].course.another;
   const file = of && courseFile(of.id);
   return file && titleOf(text, { of, file });
 }

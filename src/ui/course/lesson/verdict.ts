@@ -3,6 +3,7 @@
 import type { Choice, Question } from '#scenario';
 import { actionText, decisionWords } from '#scenario';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 
 interface Verdict {
   /** A wrong choice and the reply to it. They stand apart from the answer, so that the reply cannot be read as a statement about that. */
@@ -12,7 +13,8 @@ interface Verdict {
 }
 
 /** `guess` is undefined when the learner asked to see the answer. */
-export function verdictOf({ course: words, language }: Catalogue, { choices, decision }: Question, guess: Choice | undefined): Verdict {
+export function verdictOf({ language }: Catalogue, { choices, decision }: Question, guess: Choice | undefined): Verdict {
+  const { course: words } = COURSE_WORDS[language];
   if (guess?.isRight) return { answer: words.right };
   if (decision !== undefined && guess === undefined)
     return { answer: decisionWords(language).youDo(actionText(decisionWords(language), decision, decision.key)) };

@@ -1,5 +1,6 @@
 import { COURSE, courseFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import type { PickerEntry } from './item-picker.tsx';
 
 type CourseText = (typeof COURSE)[number];
@@ -19,7 +20,7 @@ export function courseEntries(
     const about = item.kind === 'misconceptions' ? `“${summary}”` : saidIn(file.course.goal ?? '', file, text.language);
     return {
       id: item.id,
-      group: text.course.kinds[item.kind],
+      group: COURSE_WORDS[text.language].course.kinds[item.kind],
       title: saidIn(file.title, file, text.language),
       about,
       add: () => add(item),

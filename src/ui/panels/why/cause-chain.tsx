@@ -3,16 +3,18 @@
 import { useState } from 'react';
 import type { Frame, FrameNumber } from '#sim';
 import { namedType } from '#view/frame';
+import { WHY_WORDS } from '#view/text';
 import type { ChainLink, ChainRoot, Passage } from '#view/why';
 import { causeChain, foldChain } from '#view/why';
-import { useSession, useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
+import { useSession } from '../../session-context.tsx';
 import { useCausality } from '../../state/causality.ts';
 import { describeEvent } from '../../state/step.ts';
 import styles from './why.module.css';
 
 export function CauseChain({ frame }: { readonly frame: Frame }) {
   const session = useSession();
-  const { why } = useText();
+  const { why } = useWords(WHY_WORDS);
   const causality = useCausality(true);
   const [opened, setOpened] = useState<Frame | null>(null);
   if (causality === undefined || frame.number === 0) return null;
@@ -43,7 +45,7 @@ export function CauseChain({ frame }: { readonly frame: Frame }) {
 /** `root`: what kind of beginning it is, for the last one. */
 function CauseLink({ link, root }: { readonly link: ChainLink; readonly root: ChainRoot | undefined }) {
   const session = useSession();
-  const text = useText();
+  const text = useWords(WHY_WORDS);
   const { why } = text;
   const { headline: what, reason: because } = describeEvent(session, link.frame, text);
   // Every completed disk write has the same reason, unless it decides an election or a commit.
@@ -63,7 +65,7 @@ function CauseLink({ link, root }: { readonly link: ChainLink; readonly root: Ch
 }
 
 function usePassage(passage: Passage): string {
-  const { why, messageName } = useText();
+  const { why, messageName } = useWords(WHY_WORDS);
   const words = why.passage;
   switch (passage.type) {
     case 'message': {

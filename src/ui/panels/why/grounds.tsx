@@ -1,8 +1,11 @@
 /** The rules that decided a step: each in words, and then its sections and its place in the code. */
+
 import type { Frame } from '#sim';
+import { WHY_WORDS } from '#view/text';
 import type { Ground } from '#view/why';
 import { groundsOf, paperGroundsOf } from '#view/why';
-import { useSetup, useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
+import { useSetup } from '../../session-context.tsx';
 import styles from './why.module.css';
 
 interface GroundsProps {
@@ -11,7 +14,7 @@ interface GroundsProps {
 }
 
 export function Grounds({ frame, previous }: GroundsProps) {
-  const { why, rulebook, story } = useText();
+  const { why, rulebook, story } = useWords(WHY_WORDS);
   const grounds = (useSetup().algorithm === undefined ? groundsOf : paperGroundsOf)(frame, previous);
   if (grounds.length === 0) return null;
   return (
@@ -41,7 +44,7 @@ interface SourceTextProps {
 
 /** Names a rule and its sources. The paper's algorithm gets the rule's title and the paper's section, without etcd's code. */
 export function SourceText({ ground, isTitled = false }: SourceTextProps) {
-  const { why, rulebook } = useText();
+  const { why, rulebook } = useWords(WHY_WORDS);
   const { rule, paper, thesis, etcd, tikv, code, file } = ground;
   if (useSetup().algorithm !== undefined) {
     return (

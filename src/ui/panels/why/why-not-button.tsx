@@ -1,12 +1,15 @@
 /** Asks why something does not happen; the answer stands in the panel "Why". For any panel that shows something missing. */
+
+import { WHY_WORDS } from '#view/text';
 import type { Question } from '#view/why';
 import { questionText } from '#view/why';
 import { TextButton } from '../../controls/button.tsx';
-import { useFrame, useSession, useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
+import { useFrame, useSession } from '../../session-context.tsx';
 import { askWhyNot, useHasKnownRules } from '../../state/asking.ts';
 
 export function WhyNotButton({ question }: { readonly question: Question }) {
-  const text = useText();
+  const text = useWords(WHY_WORDS);
   const session = useSession();
   const frame = useFrame();
   if (!useHasKnownRules()) return null;

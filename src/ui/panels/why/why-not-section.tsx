@@ -1,9 +1,12 @@
 /** Why something does not happen: questions to choose from, and the answer with all its conditions as each side sees them. */
+
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
+import { WHY_WORDS } from '#view/text';
 import type { Check, CheckGroup, Question, WhyNot } from '#view/why';
 import { groundOfRule, questionsFor, questionText, whyNot } from '#view/why';
-import { useFrame, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useWords } from '../../feature-text.ts';
+import { useFrame, useSession, useSessionState, useSetup } from '../../session-context.tsx';
 import { chooseQuestion, useAsking } from '../../state/asking.ts';
 import { jumpTo } from './cause-chain.tsx';
 import { SourceText } from './grounds.tsx';
@@ -11,7 +14,7 @@ import styles from './why.module.css';
 
 export function WhyNotSection({ heading }: { readonly heading: RefObject<HTMLHeadingElement | null> }) {
   const session = useSession();
-  const text = useText();
+  const text = useWords(WHY_WORDS);
   const frame = useFrame();
   const setup = useSetup();
   const selection = useSessionState((state) => state.selection);
@@ -52,7 +55,7 @@ function isSame(a: Question, b: Question | null): boolean {
 }
 
 function Answer({ answer }: { readonly answer: WhyNot }) {
-  const { not: words } = useText().why;
+  const { not: words } = useWords(WHY_WORDS).why;
   // Spoken when it is asked for and at each step, not with every event that plays by.
   const playing = useSessionState((state) => state.playing);
   return (
@@ -83,7 +86,7 @@ function CheckList({ group }: { readonly group: CheckGroup }) {
 
 function CheckRow({ check }: { readonly check: Check }) {
   const session = useSession();
-  const { why } = useText();
+  const { why } = useWords(WHY_WORDS);
   const { claim, detail, holds, rule, frame } = check;
   return (
     <li className={styles.check} data-holds={holds}>

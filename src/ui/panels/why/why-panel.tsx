@@ -3,8 +3,9 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
 import { linesOf } from '#view/step';
+import { WHY_WORDS } from '#view/text';
+import { useWords } from '../../feature-text.ts';
 import { useDifference } from '../../playback/narration/use-difference.ts';
-import { useText } from '../../session-context.tsx';
 import { type Part, useAsking, useHasKnownRules } from '../../state/asking.ts';
 import { useSession } from '../../state/context/use-session.ts';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
@@ -41,7 +42,7 @@ function useFocus(part: Part): RefObject<HTMLHeadingElement | null> {
 }
 
 function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElement | null> }) {
-  const text = useText();
+  const text = useWords(WHY_WORDS);
   const session = useSession();
   const step = useStep();
   const { frame, previous } = step.decision;
@@ -77,7 +78,7 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
 
 /** A plain link: nothing is fetched from there. */
 function Sources() {
-  const { why } = useText();
+  const { why } = useWords(WHY_WORDS);
   return (
     <p className={styles.sources}>
       {why.sources}{' '}

@@ -1,7 +1,8 @@
 /** Chinese: the course. */
-import type { Catalogue } from '../catalogue.ts';
+import type { Words } from '../catalogue.ts';
+import type { COURSE_EN } from '../en/course.ts';
 
-export const COURSE_ZH: Catalogue['course'] = {
+export const COURSE_ZH: Words<typeof COURSE_EN> = {
   course: '学习 Raft',
   about: '只要会编程，就能学习这门课程。每一章讲解 Raft 的一个部分，演示它如何运行，再让你亲手尝试。',
   sections: {

@@ -1,10 +1,11 @@
 /** The order of the course: its chapters on the paper's algorithm. Those of the second course are in `../etcd`. */
+
 import { type CourseId, readRoundId } from '#scenario';
-import type { Catalogue } from '#view/text';
+import type { CourseText } from '#view/text';
 import { ETCD_CHAPTERS } from '../etcd/chapters.ts';
 import type { ProofId } from '../pictures/pictures.ts';
 
-export type LogQuestionKind = keyof Catalogue['course']['logQuestions'];
+export type LogQuestionKind = keyof CourseText['logQuestions'];
 
 /** A section of a text in this folder. */
 export interface Explanation {
@@ -33,7 +34,7 @@ export interface Activity extends CourseId {
 
 export interface Chapter {
   /** Part of links: it never changes. */
-  readonly id: keyof Catalogue['course']['chapters'];
+  readonly id: keyof CourseText['chapters'];
   /** The chapter's sections of the paper, and the page of the extended version that their link opens. */
   readonly paper?: { readonly sections: string; readonly page: number };
   /** The scene that the chapter's card shows. */

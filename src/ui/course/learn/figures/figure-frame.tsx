@@ -2,11 +2,12 @@
 
 import { type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Choice } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { arrowDirection } from '../../../controls/arrow-direction.ts';
 import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
-import { useText } from '../../../session-context.tsx';
+import { useWords } from '../../../feature-text.ts';
 import type { FigureQuestion } from '../../content/runs/plain-questions.ts';
 import styles from './figure.module.css';
 
@@ -34,7 +35,7 @@ interface FigureFrameProps {
 
 export function FigureFrame(props: FigureFrameProps): ReactNode {
   const { ref, id, title, status, link, place, text, texts, question, onChoose, onBack, onNext, nextLabel, children } = props;
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const [missed, setMissed] = useState<{ readonly question: string; readonly choice: Choice }>();
   const mistake = missed?.question === question?.text ? missed?.choice : undefined;
   const canGoBack = place !== undefined && place.at > 0;

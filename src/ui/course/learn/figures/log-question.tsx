@@ -1,10 +1,12 @@
 /** Optional generated questions about logs, answered in their chapter. The feature that generates them loads when they are opened. */
+
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import { json, tabValue } from '#page/storage.ts';
+import { COURSE_WORDS } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { reveal } from '../../../controls/offer-focus.ts';
+import { useWords } from '../../../feature-text.ts';
 import { features } from '../../../installed-features.ts';
-import { useText } from '../../../session-context.tsx';
 import type { LogQuestionKind } from '../../content/chapters/chapters.ts';
 import styles from './figure.module.css';
 
@@ -42,7 +44,7 @@ function keepOpenState(practice: HTMLDetailsElement, kind: LogQuestionKind): () 
 }
 
 export function LogQuestion({ kind }: { readonly kind: LogQuestionKind }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const [keptHeight] = useState(() => openPractice.get()[kind]);
   const [wasOpened, setOpened] = useState(keptHeight !== undefined);
   const practice = useRef<HTMLDetailsElement>(null);

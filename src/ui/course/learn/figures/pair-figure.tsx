@@ -1,14 +1,16 @@
 /** A run with a rule and the same run without it. The figure shows how both end, and tells the rule's story in their place on request. */
+
 import { type ReactNode, type RefObject, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { ruleAddress, ruleById } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { StoryPlayer } from '../../../compare/comparison-parts.tsx';
 import { Button } from '../../../controls/button.tsx';
 import { ignoreRepeatedClicks } from '../../../controls/double-click.ts';
 import { useEscape } from '../../../controls/escape-stack.ts';
 import { Icon } from '../../../controls/icon.tsx';
 import { offerFocus, reveal } from '../../../controls/offer-focus.ts';
-import { useText } from '../../../session-context.tsx';
+import { useWords } from '../../../feature-text.ts';
 import { type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../content/pictures/pictures.ts';
 import { RunPicture, usePictureFragment } from '../../slides/pictures/run-picture.tsx';
 import styles from './figure.module.css';
@@ -20,7 +22,7 @@ interface PairFigureProps {
 }
 
 export function PairFigure({ withRule, withoutRule, chapter }: PairFigureProps): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   const spec = RUN_PICTURES[withoutRule.name] as RunPictureSpec;
   const story = spec.answers && ruleById(spec.answers);
   const title = words.figure.pair;

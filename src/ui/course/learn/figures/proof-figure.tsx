@@ -1,9 +1,11 @@
 /** A part of the safety proof in its chapter: numbered lines beside a schematic, and questions about where each rule is needed. */
+
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { ruleAddress } from '#scenario';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../../controls/button.tsx';
 import { reveal } from '../../../controls/offer-focus.ts';
-import { useText } from '../../../session-context.tsx';
+import { useWords } from '../../../feature-text.ts';
 import type { Chapter } from '../../content/chapters/chapters.ts';
 import type { ProofId } from '../../content/pictures/pictures.ts';
 import { proofQuestions, proofText, type WordedQuestion } from '../../content/proofs/words.ts';
@@ -17,7 +19,7 @@ import frame from './figure.module.css';
 import styles from './proof-figure.module.css';
 
 export function ProofFigure({ id, chapter }: { readonly id: ProofId; readonly chapter: Chapter }): ReactNode {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   const progress = useProgress();
   const { title, method, lines } = proofText(id, language);
   const questions = proofQuestions(id, language);
@@ -73,7 +75,7 @@ function ignoreRepeatedClick(event: MouseEvent): void {
 }
 
 function LineQuestion({ id, question }: { readonly id: ProofId; readonly question: WordedQuestion }): ReactNode {
-  const { course: words, screen, language } = useText();
+  const { course: words, screen, language } = useWords(COURSE_WORDS);
   const { rule, story = rule, failingLine, text, explanation } = question;
   const wasSolved = isSolved(useProgress(), id, question);
   const [lastChoice, setLastChoice] = useState<number>();

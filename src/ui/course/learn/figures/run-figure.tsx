@@ -3,11 +3,13 @@
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { type Choice, type CourseId, type CourseRun, type Place, type ScenarioFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
+import { COURSE_WORDS } from '#view/text';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { reveal } from '../../../controls/offer-focus.ts';
 import { PageLink } from '../../../controls/screens/page-link.tsx';
 import { useBox } from '../../../controls/use-box.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
+import { useWords } from '../../../feature-text.ts';
 import { useText } from '../../../session-context.tsx';
 import { useHasRoomForLargeFigure, useIsPhone } from '../../../state/layout.ts';
 import { openLesson } from '../../../state/open-lesson.ts';
@@ -43,7 +45,8 @@ interface Target {
   readonly by: 'play' | 'answer' | 'jump';
 }
 
-function sceneTexts({ course: words, language }: Catalogue, id: string, file: ScenarioFile): readonly string[] {
+function sceneTexts({ language }: Catalogue, id: string, file: ScenarioFile): readonly string[] {
+  const { course: words } = COURSE_WORDS[language];
   const scenes = file.steps.flatMap(({ action }) => {
     if (action.type !== 'beat') return [];
     const note = (language === 'zh' && file.zh.get(action.name)?.[1]) || action.note;
@@ -56,7 +59,8 @@ function sceneTexts({ course: words, language }: Catalogue, id: string, file: Sc
 }
 
 /** Returns each question together with each reply to a wrong answer. */
-function questionTexts({ course: words, language }: Catalogue, id: string, file: ScenarioFile): readonly string[] {
+function questionTexts({ language }: Catalogue, id: string, file: ScenarioFile): readonly string[] {
+  const { course: words } = COURSE_WORDS[language];
   const written = file.steps.flatMap(({ action }) => (action.type === 'ask' ? { text: action.question, choices: action.choices } : []));
   const plain = plainQuestion(id, language);
   return [...written, ...(plain ? [plain] : [])].flatMap(({ text, choices }) =>
@@ -65,7 +69,7 @@ function questionTexts({ course: words, language }: Catalogue, id: string, file:
 }
 
 export function RunFigure({ activity }: { readonly activity: Activity }): ReactNode {
-  const text = useText();
+  const text = useWords(COURSE_WORDS);
   const { course: words } = text;
   const { id, stageHeight: ownHeight = STAGE_HEIGHT } = activity;
   const stageHeight = Math.max(ownHeight, useHasRoomForLargeFigure() ? LARGE_STAGE_HEIGHT : 0);
@@ -168,7 +172,7 @@ function FirstScene({ id, file, height }: { readonly id: string; readonly file: 
 }
 
 function LessonLink({ of }: { readonly of: CourseId }): ReactNode {
-  const { course: words } = useText();
+  const { course: words } = useWords(COURSE_WORDS);
   return (
     <PageLink href={lessonLink(of)} onOpen={() => openLesson({ ...of })}>
       {words.figure.open}

@@ -1,10 +1,11 @@
 /** A picture of a run with its caption. It has its size before it is drawn, so that the text around it stays in place. */
 
 import { type CSSProperties, type ReactNode, useRef } from 'react';
+import { COURSE_WORDS } from '#view/text';
 import { Icon } from '../../../controls/icon.tsx';
 import { lazy } from '../../../controls/loading/lazy.ts';
 import { withWholeAssignments } from '../../../controls/whole-assignments.ts';
-import { useText } from '../../../session-context.tsx';
+import { useWords } from '../../../feature-text.ts';
 import { PICTURE_WIDTH, type PlacedPicture, RUN_PICTURES, type RunPictureSpec } from '../../content/pictures/pictures.ts';
 import { type Drawn, useDrawing, useDrawn, useFirstUndrawn } from './drawn.ts';
 import styles from './run-picture.module.css';
@@ -33,7 +34,7 @@ export function usePictureFragment(name: string, chapter: string): string | unde
 }
 
 export function RunPicture({ name, caption, page, chapter, isForPaper = false, spec: ownSpec }: RunPictureProps): ReactNode {
-  const { course, screen } = useText();
+  const { course, screen } = useWords(COURSE_WORDS);
   const spec = ownSpec ?? (RUN_PICTURES[name] as RunPictureSpec);
   const figure = useRef<HTMLElement>(null);
   const { key, drawn, hasEasel, onDrawn } = useDrawing(name, figure, isForPaper);

@@ -1,6 +1,9 @@
 /** The schematic of one line of a proof. It has the same size for all lines of that proof. */
+
 import type { ReactNode } from 'react';
 import { cellShapes } from '#view/log';
+import { COURSE_WORDS } from '#view/text';
+import { useWords } from '../../../feature-text.ts';
 import { Shapes } from '../../../pictures/shapes.tsx';
 import { useText } from '../../../session-context.tsx';
 import type { ProofId } from '../../content/pictures/pictures.ts';
@@ -75,7 +78,7 @@ function Nodes({ nodes, groups, labels }: Schematic & { readonly labels: ProofTe
 }
 
 function Logs({ logs = {}, sharedCells, deletedEntry }: Schematic): ReactNode {
-  const { proof: words } = useText().course;
+  const { proof: words } = useWords(COURSE_WORDS).course;
   const rows = Object.entries(logs);
   return (
     <>

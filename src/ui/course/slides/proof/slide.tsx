@@ -1,9 +1,10 @@
 /** The proof in a lecture. A slide shows one part with all its lines in brief, and a handout has the full text. */
 
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../../controls/button.tsx';
 import { SlideTitle } from '../../../controls/slide-frame.tsx';
-import { useText } from '../../../session-context.tsx';
+import { useWords } from '../../../feature-text.ts';
 import { coveredStop, keepStopWhenCovered } from '../../../state/covered-stop.ts';
 import type { PlacedPicture, ProofId } from '../../content/pictures/pictures.ts';
 import { proofText } from '../../content/proofs/words.ts';
@@ -28,7 +29,7 @@ interface ProofSlideProps {
 }
 
 export function ProofSlide({ title, proofs, presentedFrom, children }: ProofSlideProps): ReactNode {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   const stops = stopsOf(proofs, language);
   const start = presentedFrom === 'end' ? positionAfter(stops, stops.length, -1) : 0;
   const [at, setAt] = useState(() => Math.min(stops.length - 1, coveredStop() ?? start));
@@ -74,7 +75,7 @@ interface ClaimsProps {
 }
 
 function Claims({ proofs, onProve }: ClaimsProps): ReactNode {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   return (
     <div className={styles.claims}>
       <p>{words.proof.known}</p>
@@ -97,7 +98,7 @@ function Claims({ proofs, onProve }: ClaimsProps): ReactNode {
 }
 
 function ProofScreen({ proof, line, question, isNamed }: ProofStop & { readonly isNamed: boolean }): ReactNode {
-  const { course: words, screen, language } = useText();
+  const { course: words, screen, language } = useWords(COURSE_WORDS);
   const id = proof.name as ProofId;
   const { title, claim, lines } = proofText(id, language);
   return (
@@ -129,7 +130,7 @@ function ProofScreen({ proof, line, question, isNamed }: ProofStop & { readonly 
 }
 
 export function ProofOnPaper({ name, caption }: PlacedPicture): ReactNode {
-  const { course: words, language } = useText();
+  const { course: words, language } = useWords(COURSE_WORDS);
   const id = name as ProofId;
   const { title, claim, method, lines } = proofText(id, language);
   return (
