@@ -63,9 +63,9 @@ export interface ClassList {
 const filledCells = (row: Row): number => row.filter(({ text }) => text !== '').length;
 
 /** Spreadsheets keep an id as text with `'007` or `="007"`, and Brightspace with `#007`. */
-const idKey = (text: string): string => studentKey(text.replace(/^'?#|^'|^="(.*)"$/, '$1'));
+export const idKey = (text: string): string => studentKey(text.replace(/^'?#|^'|^="(.*)"$/, '$1'));
 /** Spreadsheets drop the leading zeros of a number, and some add decimals. */
-const numberKey = (key: string): string => /^0*(\d+)(?:[.,]0+)?$/.exec(key)?.[1] ?? key;
+export const numberKey = (key: string): string => /^0*(\d+)(?:[.,]0+)?$/.exec(key)?.[1] ?? key;
 
 /** Returns a function that finds the items with a typed id. Leading zeros are ignored only if no id matches exactly. */
 export function idIndex<T>(items: readonly T[], idsOf: (item: T) => readonly string[]): (typed: string) => readonly T[] {

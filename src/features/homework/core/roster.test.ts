@@ -99,9 +99,10 @@ test('no score reaches a classmate, and every disagreement is listed, for any li
       const kinds = book.notes.filter((note) => note.result === result).map((note) => note.kind);
       if (isOfClassmate) expect(kinds.join()).toMatch(/other-id|other-name/);
     }
-    // A student who made no mistake gets a score, whatever the others typed.
+    // A student who made no mistake gets a score, whatever the others typed, unless a classmate may have mistyped their id.
+    const doubted = book.notes.flatMap(({ kind, row }) => (kind === 'near-id' ? personIn(row).id : []));
     const careful = files.filter(([, , person]) => files.every(([, id, author]) => author !== person || id === person.id));
-    expect(filled(book)).toEqual(expect.arrayContaining(careful.map(([, id]) => id)));
+    expect([...filled(book), ...doubted]).toEqual(expect.arrayContaining(careful.map(([, id]) => id)));
   });
   await fc.assert(property, { numRuns: 1_000 });
 });
@@ -199,8 +200,10 @@ test('a cell is filled exactly if all evidence fits one student, whatever its ki
           kind,
           { people: CLASS },
         );
-        expect(filled(book)).toEqual(common.length === 1 ? [common[0].id] : []);
-        expect(book.unconfirmed).toHaveLength(sets.length === 1 ? owners.length : 0);
+        // The classmates have similar ids and no results, so an id alone is not enough.
+        const restsOnId = sets.length === 1 && owners.length === 1;
+        expect(filled(book)).toEqual(common.length === 1 && !restsOnId ? [common[0].id] : []);
+        expect(book.notes.some(({ kind }) => kind === 'near-id')).toBe(restsOnId);
         const toCheck = book.notes.flatMap(({ clues = [] }) => clues.flatMap(({ students }) => students.map(personIn)));
         expect(new Set(toCheck)).toEqual(new Set(common.length === 1 ? [] : sets.flat()));
       }
@@ -238,7 +241,8 @@ test.each([
   ['A.', []],
   ['', []],
 ])('the name “%s” beside a typed id gets the notes %j', (name, kinds) => {
-  const book = grade([['r.json', '1004', name]], 'plain');
+  const book = grade([['r.json', '1004', name]], 'plain', { people: [PEOPLE[3]] });
+  expect(book.unconfirmed).toHaveLength(1);
   expect([filled(book), book.notes.map(({ kind }) => kind)]).toEqual([['1004'], kinds]);
 });
 
@@ -256,7 +260,7 @@ test.each([
   const book = grade(
     [
       ['a.json', id, name],
-      ['b.json', '1004'],
+      ['b.json', '1004', 'Berg'],
     ],
     'canvas',
   );
@@ -392,7 +396,7 @@ test('rows found by an id are listed in the order of the results, also beside a 
     ['b.json', '1001', 'Bob'],
     ['c.json', '1004', 'Amy van der Berg'],
   ];
-  expect(filled(grade(files, 'plain'))).toEqual(['1001', '1004', '1005']);
+  expect(filled(grade(files, 'plain', { people: [PEOPLE[0], PEOPLE[3], PEOPLE[4]] }))).toEqual(['1001', '1004', '1005']);
 });
 
 function gradeTwoWith(listText) {

@@ -213,15 +213,16 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
 }
 
 const needsRow = ({ kind }: GradeNote): boolean =>
-  ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'by-id', 'assigned'].includes(kind);
+  ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'by-id', 'near-id', 'assigned'].includes(kind);
 
 const needsDecision = (note: GradeNote): boolean => needsRow(note) || note.kind === 'conflict';
 
 /** Gives a result with a mistyped id to a student of the class list who has none. */
 function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: GradeNote }): ReactNode {
   const { notes: words } = useWords(HOMEWORK_WORDS).homework;
-  const chosen = 'row' in note ? [note.row] : [];
-  const rows = new Map([...chosen, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
+  const chosen = 'row' in note && note.kind !== 'near-id' ? [note.row] : [];
+  const suggested = note.kind === 'near-id' ? book.missing.filter(({ id }) => [note.row, ...note.others].some((each) => each.id === id)) : [];
+  const rows = new Map([...chosen, ...suggested, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
   const choose = (id: string): void => onChoose({ assigned: { ...assigned, [resultKey(note.result)]: id } });
   if (rows.size === 0) return null;
   return (
