@@ -222,9 +222,7 @@ test('a copy of a log counts once, and a partial copy gets a note', () => {
   const withCopy = (text) => checkedReport([file, { name: 'copy', text }], 'copy');
   const slow = ({ findings }) => findings.find(({ code }) => code === 'slow-requests').count;
   expect(slow(withCopy(file.text))).toBe(slow(withCopy('')));
-  expect(caveats(LOGS_WORDS.en, withCopy(file.text.split('\n').slice(9).join('\n')))).toContain(
-    'copy.log overlaps m1.log in time, so some warnings may be counted twice.',
-  );
+  expect(caveats(LOGS_WORDS.en, withCopy(file.text.split('\n').slice(9).join('\n')))).toContain('copy.log overlaps m1.log in time.');
 });
 
 test('the logs of unrelated incidents never show a double vote', () => {

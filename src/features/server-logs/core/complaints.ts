@@ -1,6 +1,7 @@
-/** Groups the warnings and errors of one stream by their message, in bounded memory. */
+/** Groups the warnings and errors of one stream by their message. Of each line it keeps only a number. */
 import { factOf } from './fact-line.ts';
 import type { Complaint, Fact, Level, MemberId, Place, SideEffect } from './facts.ts';
+import { type LineKey, type LineKeys, lineKeyOf } from './line-keys.ts';
 import type { OpenLine } from './read/open-line.ts';
 import { SLOW_REQUEST } from './read/record.ts';
 import { copyOf, durationOf, shortened } from './read/values.ts';
@@ -26,6 +27,7 @@ interface Tally {
   took: Micros;
   by: MemberId | undefined;
   readonly isWrapperTime: boolean;
+  readonly keys: LineKey[];
 }
 
 const SLOW_READ: Complaint = { level: 'warning', message: SLOW_REQUEST };
@@ -85,13 +87,15 @@ export class Complaints {
     const took = Math.abs(signed);
     if (took === 0 && START_ADVICE.test(line.title)) return false;
     const group = signed < 0 ? SLOW_READ : signed > 0 ? SLOW_WRITE : this.groupOf(line, level);
+    const key = lineKeyOf(line, at, took);
     const tally = this.#tallies.get(group);
     if (tally === undefined) {
       const by = line.memberId === undefined ? undefined : copyOf(line.memberId);
-      this.#tallies.set(group, { at, until: at, line: number, count: 1, took, by, isWrapperTime: line.isWrapperTime });
+      this.#tallies.set(group, { at, until: at, line: number, count: 1, took, by, isWrapperTime: line.isWrapperTime, keys: [key] });
       return took > 0;
     }
     tally.count += 1;
+    tally.keys.push(key);
     if (line.memberId !== tally.by) tally.by = undefined;
     if (took > tally.took || (took === 0 && at < tally.at)) tally.line = number;
     tally.took = Math.max(tally.took, took);
@@ -100,9 +104,9 @@ export class Complaints {
     return took > 0;
   }
 
-  /** `wrapperOffset` corrects the times that only a wrapper gave. */
-  finish(file: Place['file'], wrapperOffset: Micros): readonly Fact[] {
-    return [...this.#tallies].map(([complaint, { at, until, line, count, took, by, isWrapperTime }]) => {
+  /** `wrapperOffset` corrects the times that only a wrapper gave. The keys of each fact's lines are added to `lineKeys`. */
+  finish(file: Place['file'], wrapperOffset: Micros, lineKeys: LineKeys): readonly Fact[] {
+    return [...this.#tallies].map(([complaint, { at, until, line, count, took, by, isWrapperTime, keys }]) => {
       const offset = isWrapperTime ? wrapperOffset : 0;
       const slow = took > 0 && { took, isRead: complaint === SLOW_READ };
       const sideEffect = SIDE_EFFECTS.find(([, pattern]) => pattern.test(complaint.message))?.[0];
@@ -110,6 +114,7 @@ export class Complaints {
         { type: 'warning', ...slow, ...(sideEffect && { sideEffect }) },
         { at: at + offset, precision: 1, file, line, by },
       );
+      lineKeys.set(fact, keys);
       return Object.assign(fact, { complaint }, count > 1 && { count, until: until + offset });
     });
   }

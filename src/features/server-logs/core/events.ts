@@ -7,6 +7,7 @@ import type { Member } from './members.ts';
 import { type DurationRange, durationRangeOf } from './precision.ts';
 import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
+import { type TransferCause, transferLinesOf } from './transfers.ts';
 
 interface Happened {
   readonly at: Micros;
@@ -30,7 +31,7 @@ export type ReportedEvent =
   | (Happened & { readonly type: 'started' | 'learner-added' | 'promoted' })
   /** `isCutOff`: it had not heard from a majority. */
   | (Happened & { readonly type: 'stepped-down'; readonly isCutOff: boolean })
-  | (Happened & { readonly type: 'transfer'; readonly to: string })
+  | (Happened & { readonly type: 'transfer'; readonly to: string; readonly cause: TransferCause })
   /** The time is an estimate: the leader and the others notice a partition or a pause only after an election timeout. */
   | (Happened & { readonly type: 'outage'; readonly lasted: Micros })
   | (Happened & { readonly type: 'alarm' | 'disarmed'; readonly alarm: Alarm });
@@ -117,15 +118,12 @@ function stepDownsOf({ members, lifetimes }: ObservedRun): readonly ReportedEven
 
 /** Both members log a transfer, and the leader does so in several lines. */
 function transfersOf(run: ObservedRun): readonly ReportedEvent[] {
-  const all = [
-    ...written(run, 'transfer').map(({ fact, member }) => ({ fact, from: member, to: run.members.of(fact.to) })),
-    ...written(run, 'timeout-now').map(({ fact, member }) => ({ fact, from: run.members.of(fact.from), to: member })),
-  ].sort((a, b) => a.fact.at - b.fact.at);
-  return all.flatMap(({ fact, from, to }, i): readonly ReportedEvent[] => {
+  const all = transferLinesOf(run).toSorted((a, b) => a.fact.at - b.fact.at);
+  return all.flatMap(({ fact, from, to, cause }, i): readonly ReportedEvent[] => {
     const previous = all[i - 1];
     const isRepeated = previous !== undefined && previous.from === from && previous.to === to && fact.at - previous.fact.at <= 2 * SECOND;
     if (isRepeated || from === undefined || to === undefined) return [];
-    return [{ type: 'transfer', ...happened(fact.at, from, fact), to: to.label }];
+    return [{ type: 'transfer', ...happened(fact.at, from, fact), to: to.label, cause }];
   });
 }
 

@@ -150,6 +150,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     isAll: members.length === finding.count,
     at: onset === undefined ? timeText(text, clock, from, range) : time.notAfter(clock(onset)),
     until: to === undefined ? '' : clock(to),
+    lastStart: finding.lastStart === undefined ? '' : clock(finding.lastStart),
     hasOnset: onset !== undefined,
     lasted: durationText(text, finding),
     span: lengthText(text, finding.span),
@@ -211,7 +212,7 @@ function plainEventText(text: IncidentText, event: ReportedEvent): string {
     case 'stepped-down':
       return words.steppedDown(event.member, event.isCutOff);
     case 'transfer':
-      return words.transfer(event.member, memberName(text, event.to));
+      return words.transfer[event.cause](event.member, memberName(text, event.to));
     case 'outage':
       return words.outage(event.member, lengthText(text, event.lasted));
     case 'alarm':

@@ -7,6 +7,9 @@ import { type Diagnosed, type Diagnosis, leaderAt, lifetimesOf, votersAt, writer
 /** The members of one recovery are started within this time. */
 const ONE_RECOVERY = 30 * MINUTE;
 
+/** Starts within this time are reported with one time. */
+const TOGETHER = 5 * SECOND;
+
 /** Describes the latest group of starts. `others` are the earlier voters that, as far as the logs show, still have their old data. */
 function latestOf(run: ObservedRun, all: readonly Recovery[]): Diagnosed | undefined {
   const starts = all.filter(({ fact }) => fact.at > (all.at(-1)?.fact.at ?? 0) - ONE_RECOVERY);
@@ -15,7 +18,8 @@ function latestOf(run: ObservedRun, all: readonly Recovery[]): Diagnosed | undef
   const members = run.members.all.filter((member) => writersOf(starts).includes(member));
   const withUpdatedMembers = writersOf(written(run, 'raft-start').filter(({ fact }) => fact.at >= from && fact.term === 0));
   const others = votersAt(run, from - SECOND).filter((member) => !members.includes(member) && !withUpdatedMembers.includes(member));
-  return { from, members, others, proof: starts.map(({ fact }) => fact) };
+  const last = Math.max(...members.map((member) => starts.find((start) => start.member === member)?.fact.at ?? from));
+  return { from, ...(last - from > TOGETHER && { lastStart: last }), members, others, proof: starts.map(({ fact }) => fact) };
 }
 
 const recoveriesBy = ({ recoveries }: ObservedRun, type: 'forced' | 'raft-start'): readonly Recovery[] =>

@@ -1,6 +1,8 @@
 /** Findings that a log line states directly, so that they need no inference. */
 import { ALREADY_BOOTSTRAPPED } from '../read/values.ts';
 import { written } from '../run.ts';
+import { SECOND } from '../time.ts';
+import { transferLinesOf } from '../transfers.ts';
 import { type Diagnosis, fatalErrors, fromLines, listed } from './finding.ts';
 
 export function endedWith(words: RegExp): Diagnosis {
@@ -18,12 +20,16 @@ export const memberDataLost: Diagnosis = (run) => {
 
 export const noSpace: Diagnosis = (run) => fromLines(written(run, 'no-space'), { members: [] });
 
+/** A stopping etcd waits about this long for its successor. */
+const LONGEST_TRANSFER = 7 * SECOND;
+
 export const leadershipTransferred: Diagnosis = (run) => {
-  const [sent] = written(run, 'transfer');
-  if (sent !== undefined) return fromLines([sent], { members: listed(sent.member, run.members.of(sent.fact.to)) });
-  // The log of the old leader is missing.
-  const [received] = written(run, 'timeout-now');
-  return received && fromLines([received], { members: listed(run.members.of(received.fact.from), received.member) });
+  const [first] = transferLinesOf(run);
+  if (first === undefined) return undefined;
+  const { fact, from, to, cause } = first;
+  const hasSucceeded = run.elections.some(({ winner, at }) => winner === to && at > fact.at - SECOND && at < fact.at + LONGEST_TRANSFER);
+  const detail = cause === 'asked' ? undefined : cause === 'signal' && !hasSucceeded ? 'unfinished' : cause;
+  return { from: fact.at, members: listed(from, to), detail, proof: [fact] };
 };
 
 export const followerNeedsSnapshot: Diagnosis = (run) => {

@@ -7,8 +7,15 @@ const times = (count: number) => (count > 1 ? `以这种方式失去领导者共
 const noWrites = (outage: string): string => after('约有 ', outage, ' 或更长时间无法提交写入。');
 const CHECK_MEMORY = '将 etcd 的内存用量与其 unit 或容器的内存上限、以及主机的可用内存作比较。';
 
-function whyItEnded({ reason, wouldTell, memoryKills }: FindingFields): string {
+const WHO_SIGNALLED = '这些日志行没有显示是谁发送了信号。请查看服务管理器（如 systemd 或 kubelet）的日志。';
+const startTimes = (at: string, lastStart: string): string => (lastStart === '' ? `在 ${at} ` : `先后在 ${at} 至 ${lastStart} `);
+
+function whyItEnded({ reason, wouldTell, memoryKills, separateKill, stops }: FindingFields): string {
   if (memoryKills !== undefined) return reason ? `${CHECK_MEMORY}\n另一次结束时，它的日志写道：${reason}` : CHECK_MEMORY;
+  if (separateKill !== undefined && reason === undefined)
+    return `系统日志显示有一个 etcd 因内存不足被终止${separateKill && `：“${separateKill}”`}。该行没有指明成员，请将其主机和时间与这次结束对照。`;
+  if (stops !== undefined && reason === undefined) return '最后一次是被信号停止的。对于之前的几次，检查是否因内存不足被终止，或主机重启。';
+  if (stops !== undefined && reason) return `之前一次结束时，它的日志写道：${reason}`;
   if (wouldTell !== '') return '检查是否因内存不足被终止，或主机重启。';
   if (reason === undefined) return '该进程结束前没有记录原因：检查是否因内存不足被终止，或主机重启。';
   return reason === '' ? '它的最后一行日志说明了原因。' : `它的日志最后写道：${reason}`;
@@ -58,7 +65,7 @@ export const FINDINGS: Readonly<Record<string, FindingWording>> = {
     advice: ({ detail }) => (detail && START_FAILURES[detail]?.[1]) ?? '根据错误信息检查该成员的参数及其主机。',
   },
   'started-empty': {
-    says: ({ who, at }) => `${who} 此前运行过，却在 ${at} 不带数据地启动，成为一个新集群。`,
+    says: ({ who, at, lastStart }) => `${who} 此前运行过，却${startTimes(at, lastStart)}不带数据地启动，成为一个新集群。`,
     advice: (fields) => `${checkMount(fields, KEEP_APART)}\n确认这些日志不是来自两个同名的集群。`,
   },
   'cluster-forced': {
@@ -68,8 +75,8 @@ export const FINDINGS: Readonly<Record<string, FindingWording>> = {
       `检查 ${who} 的配置中是否仍有该参数：它在每次启动时都会再次生效。\n${KEEP_APART}${second === '' ? '' : '每个集群都可能有其他集群缺少的写入。'}${mayHold(others, who)}`,
   },
   'cluster-restored': {
-    says: ({ who, at, others }) =>
-      `${who} 在 ${at} 从恢复的快照启动。快照之后的写入不在其中，任期从 1 重新开始。${after('日志中没有 ', others, ' 这样启动的记录。')}`,
+    says: ({ who, at, lastStart, others }) =>
+      `${who} ${startTimes(at, lastStart)}从恢复的快照启动。快照之后的写入不在其中，任期从 1 重新开始。${after('日志中没有 ', others, ' 这样启动的记录。')}`,
     advice: ({ who, others }) =>
       `用 \`etcdctl endpoint hashkv --cluster\` 检查所有成员的数据是否相同。原来的数据目录可能有快照中缺少的写入。${mayHold(others, who)}`,
   },
@@ -134,7 +141,7 @@ export const FINDINGS: Readonly<Record<string, FindingWording>> = {
   'quorum-lost/signal': {
     says: ({ who, at, stops = 1 }) =>
       `${who} ${stops > 1 ? `被信号终止了 ${stops} 次，最近一次在 ${at}` : `在 ${at} 被信号终止`}，目前未运行。`,
-    advice: '这些日志行没有显示是谁发送了信号。请查看服务管理器（如 systemd 或 kubelet）的日志。',
+    advice: WHO_SIGNALLED,
   },
   'quorum-lost/timeouts': {
     says: ({ who, at, others }) => `${others} 在 ${at} 无法连接其他成员：它到 ${who} 的连接均已超时。`,
@@ -202,6 +209,13 @@ export const FINDINGS: Readonly<Record<string, FindingWording>> = {
   },
   'planned-restart': { says: ({ who, at }) => `自 ${at} 起，${who} 被信号终止，随后再次启动。` },
   'leadership-transferred': { says: ({ first, second, at }) => `${at}，${first} 被要求将领导权转移给 ${second}。` },
+  'leadership-transferred/signal': {
+    says: ({ first, second, at }) => `${at}，${first} 在收到信号而停止的过程中，将领导权移交给了 ${second}。`,
+  },
+  'leadership-transferred/unfinished': {
+    says: ({ first, second, at }) => `${at}，${first} 在收到信号而停止的过程中，开始将领导权移交给 ${second}。这些日志没有表明移交成功。`,
+  },
+  'leadership-transferred/received': { says: ({ first, second, at }) => `${at}，${first} 开始将领导权转移给 ${second}。` },
   'membership-changed': {
     says: ({ who, first, second, at, until, how }) =>
       ({
@@ -233,6 +247,10 @@ export const FINDINGS: Readonly<Record<string, FindingWording>> = {
         ? `${who} 在 ${at} 没有运行：它的主机拒绝连接。`
         : `${who} 的进程${count > 1 ? `结束了 ${count} 次，第一次在 ${at}` : `在 ${at} 结束${after('，', lasted, ' 后恢复')}`}。${others === '' ? '' : '其他成员继续工作。'}`,
     advice: whyItEnded,
+  },
+  'member-died/signal': {
+    says: ({ who, at, others }) => `${who} 在 ${at} 被信号停止。${others === '' ? '' : '其他成员继续运行。'}`,
+    advice: WHO_SIGNALLED,
   },
   overloaded: {
     says: ({ who, count, span }) => `领导者 ${who} 有 ${count} 次心跳发送过晚，最多晚 ${span}。这些日志中没有因此发生的选举。`,

@@ -1,0 +1,36 @@
+/** The transfers of leadership, and what the logs show of their cause. */
+import type { Fact } from './facts.ts';
+import type { Member } from './members.ts';
+import { type ObservedRun, written } from './run.ts';
+
+/**
+ * `signal`: etcd hands over by itself when a signal stops it. `asked`: the leader's log shows no such stop, so a client has asked for it.
+ * `received`: only the other member's log has the transfer, and it does not give the cause.
+ */
+export type TransferCause = 'signal' | 'asked' | 'received';
+
+export interface Transfer {
+  readonly fact: Fact;
+  readonly from: Member | undefined;
+  readonly to: Member | undefined;
+  readonly cause: TransferCause;
+}
+
+function isStopping({ members, lifetimes }: ObservedRun, member: Member | undefined, at: Fact['at']): boolean {
+  const lifetime = member && lifetimes[members.all.indexOf(member)]?.findLast(({ from }) => from <= at);
+  return lifetime?.how === 'stopped' && lifetime.to !== undefined && lifetime.to <= at;
+}
+
+/** Returns the leaders' lines about transfers, and then those of the members who were to take over. */
+export function transferLinesOf(run: ObservedRun): readonly Transfer[] {
+  const transfer = (fact: Fact, from: Member | undefined, to: Member | undefined, otherwise: TransferCause): Transfer => ({
+    fact,
+    from,
+    to,
+    cause: isStopping(run, from, fact.at) ? 'signal' : otherwise,
+  });
+  return [
+    ...written(run, 'transfer').map(({ fact, member }) => transfer(fact, member, run.members.of(fact.to), 'asked')),
+    ...written(run, 'timeout-now').map(({ fact, member }) => transfer(fact, run.members.of(fact.from), member, 'received')),
+  ];
+}
