@@ -309,6 +309,44 @@ test('a score whose name fits a classmate waits for the lecturer’s choice', as
   expect(await download(page, 'Download with scores')).toMatch(/Ada Byron,\ns1235,Bo Chen,\d+\n/);
 });
 
+test('a corrected key grades on every route, and a renamed assignment only after the lecturer says so', async ({ page }) => {
+  const handedOut = JSON.parse(golden('grading-assignment.json'));
+  const { received } = JSON.parse(golden('grading-decisions-2.0.0.json'));
+  const { document: result } = received[0];
+  const items = handedOut.items.map((item: object) => ({ ...item, outcome: 'harmless' }));
+  const storeDraft = async (title: string) => {
+    const values = { [`set/${result.assignment}`]: handedOut, draft: { ...handedOut, title, items: items.with(1, handedOut.items[1]) } };
+    await page.goto('./#teach');
+    await page.evaluate(
+      (all) => {
+        localStorage.clear();
+        for (const [key, value] of Object.entries(all)) localStorage.setItem(`flotilla/homework/${key}`, JSON.stringify(value));
+      },
+      { ...values, [`grading/${result.assignment}`]: { version: 2, received: [received[0]], choices: {} } },
+    );
+    await page.reload();
+    await button(page, 'Grade results').click();
+    await button(page, 'Open').click();
+  };
+  const scores = region(page, 'Results');
+  await storeDraft(handedOut.title);
+  await expect(scores).toContainText('1/2');
+
+  await storeDraft('Next week');
+  const options = region(page, 'Which version grades these results?').getByRole('listitem');
+  await expect(options).toHaveText([/^Next week.*differs/, /as students answered it/]);
+  await expect(scores).toBeHidden();
+  await button(options.first(), 'Grade with this').click();
+  await expect(scores).toContainText('1/2');
+  const late = { name: 'late.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(received[6].document)) };
+  await page.locator('input[type=file]').first().setInputFiles(late);
+  await expect(scores.getByRole('row')).toHaveText([/Student/, /1\/2/, /1\/2/]);
+  await page.reload();
+  await button(page, 'Grade with another version').click();
+  await button(options.last(), 'Grade with this').click();
+  await expect(scores.getByRole('row')).toHaveText([/Student/, /2\/2/, /2\/2/]);
+});
+
 test('without an assignment, Grade names a wrong file, and keeps a single result waiting', async ({ page }) => {
   await page.goto('./#grade');
   const add = (name: string, text: string) =>

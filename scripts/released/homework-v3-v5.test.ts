@@ -27,4 +27,9 @@ testFormats([
     open: () => grade('assignment-v6', 'result-v3'),
     means: { hasSameFingerprint: true, questions: 3, score: 3 },
   },
+  {
+    format: 'result, version 4',
+    open: () => grade('assignment-in-flight-2.0.0', 'result-v4'),
+    means: { hasSameFingerprint: true, questions: 4, score: 1 },
+  },
 ]);

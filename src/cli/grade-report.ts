@@ -5,6 +5,7 @@ import {
   answerLabel,
   changedQuestionLines,
   filledLines,
+  isAboutQuestion,
   noteText,
   rejectionText,
   shownName,
@@ -92,7 +93,7 @@ export function remarksOf({ book, returned }: Grading): readonly string[] {
     ),
     ...part(notes.title, [
       ...changedQuestionLines(WORDS, book).map((line) => `  ${line}`),
-      ...[...book.notes.filter(({ kind }) => kind !== 'changed-question'), ...(returned?.differences ?? [])].map(noteLine),
+      ...[...book.notes.filter((note) => !isAboutQuestion(note)), ...(returned?.differences ?? [])].map(noteLine),
     ]),
     ...part(
       classList.missing,

@@ -10,6 +10,8 @@ export interface Offer {
   /** Tells apart the offers of one kind, such as "Node 2". */
   readonly subject: string;
   readonly question: QuestionText;
+  /** The question as students will read it, with the premise that the lesson derives from the run. */
+  readonly asked?: string;
   /** Shown with the offer. The lesson computes its own from the run. */
   readonly explanation: string;
   readonly answerFrame: FrameNumber;

@@ -74,7 +74,7 @@ function Kind({ kind, offers, onPick }: KindProps) {
   return (
     <div className={styles.offer}>
       <button type="button" onClick={() => onPick(offer)}>
-        <strong>{offer.question.text}</strong>
+        <strong>{offer.asked ?? offer.question.text}</strong>
         <small>{offer.explanation}</small>
       </button>
       {offers.length > 1 && (

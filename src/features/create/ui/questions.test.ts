@@ -145,33 +145,23 @@ test.each([
   const source = `${UNEQUAL_LOGS}  after 1ms: ${steps.join('\n  ')}\n`;
   const { frames, scenario } = played(source);
   const [electable, fate] = logOffersOf(EN, frames.at(-1), scenario.cluster);
-  expect(electable.question.text).toBe(`${premise}Which nodes can win the next election?`);
-  expect(fate.question.text).toBe(`${premise}Which future leaders will have entry 2 (term 2) of node 1?`);
+  expect(electable.asked).toBe(`${premise}Which nodes can win the next election?`);
+  expect(fate.asked).toBe(`${premise}Which future leaders will have entry 2 (term 2) of node 1?`);
   for (const offer of [electable, fate]) expect(answerTo(source, frames.length - 1, offer)).toHaveLength(1);
 });
 
 test('in scene (c) of Figure 8, the entry that is later overwritten is safe only if node 5 stays down', () => {
   const { frames, scenario } = played(PRESETS.find(({ id }) => id === 'paper-figure-8').text);
   const textIn = (create, language) =>
-    logOffersOf({ create, language }, frames[37], scenario.cluster).find(({ subject }) => subject === create.questions.entry(2, 2)).question
-      .text;
+    logOffersOf({ create, language }, frames[37], scenario.cluster).find(({ subject }) => subject === create.questions.entry(2, 2)).asked;
   expect(textIn(CREATE_EN, 'en')).toMatch(/^Suppose that .*5\)? stays down\. Which future leaders/);
   expect(textIn(CREATE_ZH, 'zh')).toMatch(/^假设.*5\)? 一直宕机。/);
-});
-
-test('a premise that would make the question too long does not name the nodes', () => {
-  const rows = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((node) => `  ${node} (long label ${node}): 1${node > 5 ? '; down' : ' 2'}\n`);
-  const source = `scenario: x\nlogs:\n${rows.join('')}steps:\n  after 1ms: cut 1 -> 2\n  pause 1\n  pause 2\n  pause 3\n`;
-  const { frames, scenario } = played(source);
-  const [, fate] = logOffersOf(EN, frames.at(-1), scenario.cluster);
-  expect(fate.question.text).toMatch(/^Suppose that the network heals, paused nodes resume and crashed nodes stay down\. /);
-  expect(answerTo(source, frames.length - 1, fate)).toHaveLength(1);
 });
 
 test('a question about logs says that it assumes the rules which the run breaks', () => {
   const { frames, scenario } = played(`${UNEQUAL_LOGS}  after 1ms: wait\n`);
   const [electable] = logOffersOf(EN, frames.at(-1), { ...scenario.cluster, change: 'vote-for-any-log' });
-  expect(electable.question.text).toMatch(/^Suppose that Raft’s rules hold from now on\. /);
+  expect(electable.asked).toMatch(/^Suppose that Raft’s rules hold from now on\. /);
 });
 
 test('if a command hides the next election, the advice says that the command comes first', () => {

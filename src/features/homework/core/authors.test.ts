@@ -16,7 +16,8 @@ const ANN = ['ann.json', '1001', 'Ann Lee'];
 
 /** Each file has a path, a typed id, a typed name and a score of 1 or 2. */
 function grade(list, files, decisions) {
-  const marksWith = (score) => [1, 2].map((at) => (at <= score ? { verdict: 'right', answer: 'unsafe' } : { verdict: 'unanswered', answer: '' }));
+  const marksWith = (score) =>
+    [1, 2].map((at) => (at <= score ? { verdict: 'right', answer: 'unsafe' } : { verdict: 'unanswered', answer: '' }));
   const entries = files.map(([source, student, name, score = 1]) => ({ kind: 'marked', source, student, name, marks: marksWith(score) }));
   const book = new Gradebook(sheet, entries, decisions, list && classListFor(entries, strToU8(list), {}));
   const rows = Object.fromEntries([...book.listed].map(([{ id }, { source }]) => [id, source]));
@@ -72,7 +73,11 @@ test.each([
   ['one name contains the other', IDS, [SHARED[0], ['b.json', '1002', 'diaz']]],
   ['one has no name', IDS, [SHARED[0], ['b.json', '1002', '']]],
   ['both names identify the row', NAMES, ['Cy Maria Diaz', 'Diaz, Cy (Sunny)'].map((name, at) => [`${at}.json`, '1002', name])],
-  ['a course system names one submitter', CANVAS, ['Cy Diaz', 'Sunny'].map((name, at) => [`submissions/diazcy_2_7${at}_r.json`, '1002', name])],
+  [
+    'a course system names one submitter',
+    CANVAS,
+    ['Cy Diaz', 'Sunny'].map((name, at) => [`submissions/diazcy_2_7${at}_r.json`, '1002', name]),
+  ],
   ['every other student has a result', IDS, [...SHARED, ANN, ['c.json', '1003', 'Di Roe']]],
 ])('files with one id merge if %s', (_why, list, files) => {
   const { book, rows } = grade(list, files);

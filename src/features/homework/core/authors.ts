@@ -14,7 +14,9 @@ export function byAuthor(files: readonly Submission[], isOwners: (file: Submissi
   const authorsWith = (name: string): readonly Submission[][] =>
     authors.filter((own) => own.some((file) => containsName(file.name, name) || (own === owners && isShortFormOf(file.name, name))));
   // The complete names come first, so that each shorter name meets all the authors that it could belong to.
-  const ordered = others.toSorted((a, b) => Number(isPartOfLonger(a.name)) - Number(isPartOfLonger(b.name)) || b.name.length - a.name.length);
+  const ordered = others.toSorted(
+    (a, b) => Number(isPartOfLonger(a.name)) - Number(isPartOfLonger(b.name)) || b.name.length - a.name.length,
+  );
   const unclear: Submission[] = [];
   for (const file of ordered) {
     const [author, ...more] = authorsWith(file.name);

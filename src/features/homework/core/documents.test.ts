@@ -37,6 +37,6 @@ test('links that are cut to the same beginning are each listed', () => {
 });
 
 test('a wrapped link is refused for its content, not as incomplete', async () => {
-  const fragment = await documentFragment({ ...resultOf('s1'), version: 4 });
+  const fragment = await documentFragment({ ...resultOf('s1'), version: 99 });
   expect(studentsIn(fragment.replace(/.{72}/g, '$&\n'))).toEqual(['later-version']);
 });

@@ -119,7 +119,7 @@ const ITEM = v.variant('type', [
 ]);
 
 export const ASSIGNMENT_VERSION = 6;
-export const RESULT_VERSION = 3;
+export const RESULT_VERSION = 4;
 
 export const ASSIGNMENT = v.strictObject({
   format: v.literal('flotilla-assignment'),
@@ -137,7 +137,7 @@ export const ASSIGNMENT = v.strictObject({
 
 export const RESULT = v.strictObject({
   format: v.literal('flotilla-result'),
-  version: v.picklist([1, 2, RESULT_VERSION]),
+  version: v.picklist([1, 2, 3, RESULT_VERSION]),
   /** The fingerprint of the assignment. */
   assignment: FINGERPRINT,
   /** The title of the assignment, to name it if the result is handed in for another one. */
@@ -153,6 +153,8 @@ export const RESULT = v.strictObject({
   /** Since version 2: the assignment's seed and questions, so that any other version can grade the result. */
   seed: v.optional(SEED),
   questions: v.optional(QUESTIONS),
+  /** Since version 4: the keys of the questions that showed an added premise when the student answered them. */
+  premises: v.optional(v.array(KEY)),
 });
 
 export type Assignment = v.InferOutput<typeof ASSIGNMENT>;
@@ -167,7 +169,12 @@ const hasRuns = (questions: Questions): boolean => Object.values(questions).some
 
 /** Returns a result that describes its questions, in the lowest version that has their fields. */
 export function withQuestions(result: Result, seed: number | undefined, questions: Questions): Result {
-  return { ...result, version: hasRuns(questions) ? RESULT_VERSION : 2, seed, questions };
+  return withPremises({ ...result, version: hasRuns(questions) ? 3 : 2, seed, questions }, result.premises ?? []);
+}
+
+/** Returns a result which says that these questions were answered with their premise. */
+export function withPremises(result: Result, keys: readonly string[]): Result {
+  return keys.length === 0 ? result : { ...result, version: RESULT_VERSION, premises: [...new Set(keys)] };
 }
 
 /** Gives an assignment the lowest version that has its fields. It cannot always be the newest, because a version below 3 has a meaning. */

@@ -106,7 +106,7 @@ test.each([
 
 test('the lecturer can give a result with a mistyped id to a student who has none', async () => {
   const files = [file('a', 's1', 'rrr'), file('b', 's22', 'r--')];
-  const list = readClassList(strToU8('id,name\ns1,Ada\ns2,Bob\n'), ['s1', 's22'], {});
+  const list = readClassList(strToU8('id\ns1\ns2\n'), ['s1', 's22'], {});
   const { notes } = await grade(files, {}, list);
   expect(notes).toMatchObject([{ kind: 'not-listed' }]);
   const rowsWith = async (id) => {

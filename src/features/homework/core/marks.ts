@@ -16,7 +16,7 @@ import {
 import { DEFAULT_SETUP, LIMITS } from '#sim';
 import { HOMEWORK_LIMITS, type Result } from './format.ts';
 import type { LogQuestion } from './log-question.ts';
-import { decisionOf, type Task, variantOf, type Worksheet } from './worksheet.ts';
+import { decisionOf, hasAddedPremise, type Task, variantOf, type Worksheet } from './worksheet.ts';
 
 export interface Mark {
   readonly verdict: 'right' | 'wrong' | 'unanswered';
@@ -26,6 +26,8 @@ export interface Mark {
   readonly commands?: number;
   /** The wrong parts of a decision. */
   readonly mistakes?: readonly ActionPart[];
+  /** The student may have answered without the premise that the question has now. */
+  readonly lacksPremise?: true;
   /** The fragment of a link that shows the solution, or the student's variant. */
   readonly fragment?: string;
 }
@@ -46,13 +48,15 @@ export function scenarioOf({ logs }: LogQuestion, name: string): Scenario {
   return { version: 1, name, seed: 1, cluster: { ...DEFAULT_SETUP, voters: logs.length, algorithm: 'paper', given: logs }, acts: [] };
 }
 
-async function markOf(sheet: Worksheet, task: Task, { student, answers, solutions, questions = sheet.questions }: Result): Promise<Mark> {
+async function markOf(sheet: Worksheet, task: Task, result: Result): Promise<Mark> {
+  const { student, answers, solutions, questions = sheet.questions, premises = [] } = result;
   if (task.type === 'challenge') return markSolution(task, solutions[task.key]);
   const answer = answers[task.key];
   if (answer === undefined || answer === '') return UNANSWERED;
   if (task.type === 'choice') {
     const choice = task.question.choices.find((_, index) => `${index + 1}` === answer);
-    return { verdict: verdictOf(choice?.isRight === true), answer: choice === undefined ? answer : choiceLabel(choice) };
+    const mark = { verdict: verdictOf(choice?.isRight === true), answer: choice === undefined ? answer : choiceLabel(choice) };
+    return hasAddedPremise(task) && !premises.includes(task.key) ? { ...mark, lacksPremise: true } : mark;
   }
   if (task.type === 'change') return { verdict: verdictOf(answer === task.item.outcome), answer };
   if (task.type === 'decision') return markDecision(decisionOf({ questions }, task, student), answer, task.key);

@@ -11,7 +11,9 @@ const shorteningsOf = (id: string): readonly string[] => [id, ...id.split('').ma
 
 /** Returns a function that finds those of `students` whose id differs from a typed one by one character, or by two swapped ones. */
 export function nearIdIndex({ idColumns }: ClassList, students: readonly ListedStudent[]): (typed: string) => readonly ListedStudent[] {
-  const ids = students.flatMap((student) => idColumns.flatMap((column) => formsOf(textAt(student.row, column))).map((id) => ({ student, id })));
+  const ids = students.flatMap((student) =>
+    idColumns.flatMap((column) => formsOf(textAt(student.row, column))).map((id) => ({ student, id })),
+  );
   const index = Map.groupBy(
     ids.flatMap((each) => shorteningsOf(each.id).map((shortening) => ({ ...each, shortening }))),
     ({ shortening }) => shortening,

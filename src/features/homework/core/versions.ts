@@ -1,7 +1,16 @@
 /** The versions of one assignment. They share its seed, and an answer counts in each that has its question. */
 import { type ProgramLoader, plainOf } from '#scenario';
 import { fingerprintOf } from './documents.ts';
-import { type Assignment, type Item, type QuestionIdentity, type Questions, type Result, withQuestions, withVersion } from './format.ts';
+import {
+  type Assignment,
+  type Item,
+  type QuestionIdentity,
+  type Questions,
+  type Result,
+  withPremises,
+  withQuestions,
+  withVersion,
+} from './format.ts';
 import { movedAnswer, pairQuestions } from './question-identity.ts';
 import { BrokenLessonError, emptyResult, type Worksheet, worksheetOf } from './worksheet.ts';
 
@@ -79,7 +88,8 @@ export function carryResult(sheet: Worksheet, from: Result, versions: Versions):
   const keys = pairQuestions(asked ?? {}, sheet.questions);
   // A copy that became another assignment has the same seed.
   if (asked === undefined || (keys.size === 0 && from.title !== title)) return undefined;
-  const result = emptyResult(sheet, from.student, from.name);
+  const premises = from.premises?.flatMap((key) => keys.get(key) ?? []) ?? [];
+  const result = withPremises(emptyResult(sheet, from.student, from.name), premises);
   const otherVariants: Record<string, QuestionIdentity> = {};
   for (const [old, key] of keys) {
     const [before, now] = [asked[old], sheet.questions[key]] as [QuestionIdentity, QuestionIdentity];

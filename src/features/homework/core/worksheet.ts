@@ -37,8 +37,9 @@ import { changeIdentity, decisionIdentity, lessonIdentities, logsIdentity } from
 /** A lesson's question, with what a printed sheet shows in place of the stage. */
 interface LessonQuestion {
   readonly question: Question;
-  /** The texts of the scene that asks it and of the one that answers it. */
+  /** The text of the scene that asks it. It is empty after the lesson's first question, whose answer it could reveal. */
   readonly intro: string;
+  /** The text of the scene that answers it. */
   readonly explanation: string;
   /** Absent if the cluster's state cannot be written as given logs, or if all logs are empty. */
   readonly logs: GivenLogs | undefined;
@@ -149,14 +150,20 @@ export async function sectionOf(
 
 function lessonQuestions({ steps, frames, scenario }: CourseRun): readonly Content[] {
   const { given } = scenario.cluster;
-  return steps.flatMap(({ question, note: intro }, at): readonly Content[] => {
+  const first = steps.findIndex(({ question }) => question !== undefined);
+  return steps.flatMap(({ question, note }, at): readonly Content[] => {
     const frame = question && frames[question.frame];
     if (question === undefined) return [];
     const state = frame && logsOfFrame(frame, given);
     const logs = state?.ok && state.logs.some(({ entries }) => entries.length > 0) ? state.logs : undefined;
     const isAboutGivenLogs = given !== undefined && logs !== undefined && ['origin', 'boot'].includes(frame?.event.type ?? '');
-    return [{ type: 'choice', question, intro, explanation: steps[at + 1]?.note ?? '', logs, isAboutGivenLogs }];
+    return [{ type: 'choice', question, intro: at === first ? note : '', explanation: steps[at + 1]?.note ?? '', logs, isAboutGivenLogs }];
   });
+}
+
+/** True for a question to which the page adds a premise. Releases up to 2.0.0 asked it without. */
+export function hasAddedPremise(task: Task | undefined): boolean {
+  return task?.type === 'choice' && task.question.writtenText !== undefined;
 }
 
 /** A worksheet that asks a generated question, or a result that has answered it. */

@@ -1,6 +1,6 @@
 /** The lecturer's grading view: takes results, and keeps them with the decisions about them. */
 
-import { type ClipboardEvent, type ReactNode, useMemo } from 'react';
+import { type ClipboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -8,7 +8,7 @@ import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker } from '#ui/kit/files.ts';
 import { Alert, Card, Cards, DropZone, Note, PasteField, Row, Section } from '#ui/kit/pages.ts';
-import { fingerprintOf, HOMEWORK_LIMITS, pointsOf, rejectionOf } from '../core/index.ts';
+import { type Assignment, fingerprintOf, type GradingVersion, HOMEWORK_LIMITS, pointsOf, rejectionOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { ClearGrading } from './clear-grading.tsx';
 import { Rejections } from './grades.tsx';
@@ -19,15 +19,44 @@ import { openSources, reportInputError } from './opening.ts';
 import { EXAMPLE, showView, useView } from './route.ts';
 import { useStoredHomework } from './state.ts';
 import { gradings, WAITING } from './stored-grading.ts';
-import { type GradedVersions, useGradedVersions } from './use-versions.ts';
+import { type GradedVersions, useGradedVersions, useGradingVersion } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
+import { VersionQuestion } from './version-question.tsx';
 
 export function Grade(): ReactNode {
-  const all = useWords(HOMEWORK_WORDS).homework;
-  const { grade: words } = all;
+  const { version: words, loading } = useWords(HOMEWORK_WORDS).homework;
   const { assignment } = useView();
   useStoredHomework();
   const fingerprint = useMemo(() => (assignment === undefined ? WAITING : fingerprintOf(assignment)), [assignment]);
+  const { received, choices } = gradings.read(fingerprint);
+  const { choice, isSettled, answer } = useGradingVersion(assignment, received, choices.gradedWith);
+  const [reopened, setReopened] = useState<typeof choice>();
+  const onAnswer = (version: GradingVersion): void => {
+    setReopened(undefined);
+    answer(version);
+  };
+  if (choice !== undefined && (choice.chosen === undefined || choice === reopened))
+    return <VersionQuestion choice={choice} received={received} onAnswer={onAnswer} />;
+  if (!isSettled) return <Note>{loading}</Note>;
+  return (
+    <GradeWith assignment={assignment} fingerprint={fingerprint}>
+      {choices.gradedWith !== undefined && (choice?.options.length ?? 0) > 1 && (
+        <Button onClick={() => setReopened(choice)}>{words.change}</Button>
+      )}
+    </GradeWith>
+  );
+}
+
+interface GradeWithProps {
+  readonly assignment: Assignment | undefined;
+  readonly fingerprint: string;
+  /** Stands beside the buttons for the files. */
+  readonly children: ReactNode;
+}
+
+function GradeWith({ assignment, fingerprint, children }: GradeWithProps): ReactNode {
+  const all = useWords(HOMEWORK_WORDS).homework;
+  const { grade: words } = all;
   const { received, choices } = gradings.read(fingerprint);
   const sheet = useWorksheet(assignment);
   const { versions, takeOver } = useGradedVersions(sheet, received);
@@ -67,6 +96,7 @@ export function Grade(): ReactNode {
           <Row>
             <Intake kind="quiet" />
             {clear}
+            {children}
             <Note>{words.addMore}</Note>
           </Row>
           {gradings.isSaved(fingerprint) && <Note>{words.kept(HOMEWORK_LIMITS.keptGrading)}</Note>}
@@ -114,7 +144,6 @@ function OtherGradings({ except, versions, takeOver }: { readonly except: string
                 <small>
                   {words.files(gradings.read(fingerprint).received.length)}
                   {assignment !== undefined && ` · ${compose.itemCount(assignment.items.length)}`}
-                  {assignment !== undefined && !stored.drafts().some(([, draft]) => draft === assignment) && ` · ${words.asHandedOut}`}
                 </small>
               </div>
               {versions?.[fingerprint] !== undefined && <Button onClick={() => takeOver(fingerprint)}>{words.gradeHere}</Button>}

@@ -8,7 +8,7 @@ import { useText } from '#ui/session-context.tsx';
 import { type Decisions, type Gradebook, type GradeDifference, type Note as GradeNote, type Mark, resultKey } from '../core/index.ts';
 import { mostMissed } from '../core/missed-questions.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { answerLabel, changedQuestionLines, noteText, rejectionText, shownName, taskTitle } from '../view/index.ts';
+import { answerLabel, changedQuestionLines, isAboutQuestion, noteText, rejectionText, shownName, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
 import type { GradingChoices } from './stored-grading.ts';
@@ -139,9 +139,7 @@ interface NotesProps extends DecisionProps {
 }
 
 export function Notes({ book, differences, decisions, onChoose }: NotesProps & DifferencesProps): ReactNode {
-  const notes = book.notes
-    .filter(({ kind }) => kind !== 'changed-question')
-    .sort((a, b) => Number(needsDecision(b)) - Number(needsDecision(a)));
+  const notes = book.notes.filter((note) => !isAboutQuestion(note)).sort((a, b) => Number(needsDecision(b)) - Number(needsDecision(a)));
   const { preferred = [] } = decisions;
   const all = useWords(HOMEWORK_WORDS).homework;
   const { notes: words } = all;
@@ -221,7 +219,8 @@ const needsDecision = (note: GradeNote): boolean => needsRow(note) || note.kind 
 function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: GradeNote }): ReactNode {
   const { notes: words } = useWords(HOMEWORK_WORDS).homework;
   const chosen = 'row' in note && note.kind !== 'near-id' ? [note.row] : [];
-  const suggested = note.kind === 'near-id' ? book.missing.filter(({ id }) => [note.row, ...note.others].some((each) => each.id === id)) : [];
+  const suggested =
+    note.kind === 'near-id' ? book.missing.filter(({ id }) => [note.row, ...note.others].some((each) => each.id === id)) : [];
   const rows = new Map([...chosen, ...suggested, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
   const choose = (id: string): void => onChoose({ assigned: { ...assigned, [resultKey(note.result)]: id } });
   if (rows.size === 0) return null;

@@ -17,6 +17,7 @@ import {
   isResult,
   readDocuments,
   rejectionOf,
+  resultsTitleOf,
   versionsOf,
   worksheetOf,
   writeDocument,
@@ -102,13 +103,22 @@ async function receive(added: readonly Received[]): Promise<void> {
   if (!isResult(document)) {
     // A version that some results were waiting for does not replace the one that the lecturer grades with.
     if (view === 'grade')
-      return assignment && isAwaited(document, assignment) ? grade(added, replace, assignment) : grade([], replace, document);
+      return assignment && isAwaited(document, assignment) ? grade(added, replace, assignment) : gradeWithFile(document, replace);
     return view === 'compose' ? editCopy(document) : showView(view, document, { replace });
   }
   const own = view === 'solve' && assignment !== undefined ? await resultFor(assignment, document) : undefined;
   if (own !== undefined) return notify(continueWork(own) ? undefined : ({ solve }) => solve.keptOwn);
   const isStudents = view === 'solve' && homework.authored(document.assignment) === undefined;
   return isStudents ? showView(view, document, { replace }) : grade(added, replace);
+}
+
+/** A version that is new to this browser was corrected elsewhere. It grades until the assignment in Teach is edited again. */
+function gradeWithFile(version: Assignment, replace: boolean): Promise<void> {
+  const fingerprint = fingerprintOf(version);
+  const declined = homework.drafts().flatMap(([, draft]) => (draft.seed === version.seed ? fingerprintOf(draft) : []));
+  if (declined.length > 0 && homework.authored(fingerprint) === undefined)
+    gradings.choose(fingerprint, { gradedWith: { title: version.title, declined } });
+  return grade([], replace, version);
 }
 
 function isAwaited(version: Assignment, open: Assignment): boolean {
@@ -170,7 +180,10 @@ function openFormerView(stored: string): Promise<void> {
   return showView(known ?? 'compose', shown, { replace: true });
 }
 
-/** The assignment that most results are for, in any version. On a tie the open one, drafts and the lecturer's copies come before the files. */
+/**
+ * The assignment that most results are for, in any version; Grade then chooses the version that grades. On a tie, the open one and those
+ * that already have results come first, so that a class has one gradebook. The lecturer's copies come before the files.
+ */
 function assignmentFor(added: readonly Received[]): Assignment | undefined {
   const { view, assignment } = viewOf();
   const documents = [...gradings.read(WAITING).received, ...added].flatMap((each) => (each.ok ? [each.document] : []));
@@ -182,10 +195,9 @@ function assignmentFor(added: readonly Received[]): Assignment | undefined {
     const { seed, title, earlier = {} } = candidate;
     const fingerprint = fingerprintOf(candidate);
     const isVersion = (result: Result): boolean => result.assignment in earlier || (result.seed ?? seeds.get(result.assignment)) === seed;
-    // A copy with another title may have become another assignment.
-    return wanted.filter(
-      (result) => result.assignment === fingerprint || (isVersion(result) && (candidate === assignment || result.title === title)),
-    ).length;
+    // A copy with another title may have become another assignment, unless it already grades results with this title.
+    const titles = [title, resultsTitleOf(gradings.read(fingerprint).received)];
+    return wanted.filter((result) => result.assignment === fingerprint || (isVersion(result) && titles.includes(result.title))).length;
   };
   if (view === 'grade' && assignment !== undefined) {
     const fingerprint = fingerprintOf(assignment);
@@ -195,8 +207,9 @@ function assignmentFor(added: readonly Received[]): Assignment | undefined {
   }
   const candidates = [
     assignment ?? [],
-    homework.drafts().map(([, draft]) => draft),
+    gradings.fingerprints().flatMap((each) => homework.authored(each) ?? []),
     authored,
+    homework.drafts().map(([, draft]) => draft),
     dropped.toSorted((a, b) => b.version - a.version),
   ].flat();
   const counts = candidates.map(countFor);

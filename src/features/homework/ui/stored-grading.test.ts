@@ -104,6 +104,23 @@ test.each([
   }
 });
 
+test.each(['1.10.0', '2.0.0'])(
+  'the decisions that %s stored still give each row its score, although some results are now separate',
+  async (release) => {
+    const { book } = await outcomeFor(GRADING.codec.parse(`${goldenFile(`grading-decisions-${release}.json`)}`));
+    expect([...book.listed].map(([{ id }, { source, score }]) => `${id} ${source} ${score}`).sort()).toEqual([
+      '1001 ann.json 2',
+      '1002 sunny.json 1',
+      '1004 dee.json 2',
+      '1005 eddie.json 2',
+      '1006 florence.json 2',
+      '1007 gus.json 2',
+      '1008 hal.json 2',
+    ]);
+    expect(book.results).toHaveLength(9);
+  },
+);
+
 test('a new list in a code page is refused, also after a reload, but the stored one may be dropped again', async () => {
   const stored = `${goldenFile('grading-v1-gbk.json')}`;
   const files = GRADING.codec.parse(stored).received.map(({ isLegacyTable, ...file }) => file);

@@ -13,6 +13,7 @@ import {
   type Result,
   readDocuments,
   studentKey,
+  withPremises,
   withQuestions,
   withVersion,
 } from '../core/index.ts';
@@ -94,10 +95,9 @@ const RESULT: WorkKind<Result> = {
     const isKept = (mine: object, all: Readonly<Record<string, unknown>>): boolean =>
       Object.entries(mine).every(([key, each]) => JSON.stringify(each) === JSON.stringify(all[key]));
     const conflict = isKept(incoming.answers, answers) && isKept(incoming.solutions, solutions) ? undefined : 'dropped';
-    return {
-      value: { ...withMergedQuestions(existing, incoming), name: existing.name || incoming.name, answers, solutions },
-      conflict,
-    };
+    const premises = [...(existing.premises ?? []), ...(incoming.premises ?? []).filter((key) => !(key in existing.answers))];
+    const merged = { ...withMergedQuestions(existing, incoming), name: existing.name || incoming.name, answers, solutions };
+    return { value: withPremises(merged, premises), conflict };
   },
 };
 
@@ -254,8 +254,11 @@ export class StoredHomework {
   }
 
   /** The first answer to a question counts. */
-  recordAnswer(shown: Result, key: string, answer: string): void {
-    this.#changeResult(shown, (result) => ({ ...result, answers: { [key]: answer, ...result.answers } }));
+  recordAnswer(shown: Result, key: string, answer: string, hasPremise = false): void {
+    this.#changeResult(shown, (result) => {
+      const answered = { ...result, answers: { [key]: answer, ...result.answers } };
+      return hasPremise && !(key in result.answers) ? withPremises(answered, [...(result.premises ?? []), key]) : answered;
+    });
   }
 
   /** A solution replaces an earlier one, unless it has more commands. */

@@ -3,15 +3,21 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { features } from '#ui/installed-features.ts';
 import {
   type Assignment,
+  answerFor,
+  chooseVersion,
   fingerprintOf,
+  type GradingVersion,
   isResult,
   pairQuestions,
   type Received,
+  type VersionAnswer,
+  type VersionChoice,
   type Versions,
   versionsOf,
   type Worksheet,
   withEarlier,
 } from '../core/index.ts';
+import { showView } from './route.ts';
 import { notify, useStoredHomework } from './state.ts';
 import { gradings } from './stored-grading.ts';
 import { homework } from './stored-homework.ts';
@@ -48,13 +54,71 @@ export function usePublished(draft: Assignment): Assignment | undefined {
   return isCorrected ? corrected : draft;
 }
 
+interface GradingVersionState {
+  /** Undefined without an assignment. */
+  readonly choice: VersionChoice | undefined;
+  /** The open version is the one that grades, so scores may be shown. */
+  readonly isSettled: boolean;
+  readonly answer: (version: GradingVersion) => void;
+}
+
+/** Adds the versions that students answered to the options, so that the lecturer can return to one after the results have moved. */
+function withAnswered(choice: VersionChoice, { seed }: Assignment, received: readonly Received[]): VersionChoice {
+  const answered = new Set(received.flatMap((each) => (each.ok && isResult(each.document) ? each.document.assignment : [])));
+  for (const { assignment } of choice.options) answered.delete(fingerprintOf(assignment));
+  const copies = [...answered].flatMap((fingerprint) => homework.handedOut(fingerprint) ?? []).filter((copy) => copy.seed === seed);
+  return { ...choice, options: [...choice.options, ...copies.map((assignment) => ({ assignment }))] };
+}
+
+/** Finds the version that grades the open results, and opens it if it is another one. */
+export function useGradingVersion(
+  open: Assignment | undefined,
+  received: readonly Received[],
+  stored: VersionAnswer | undefined,
+): GradingVersionState {
+  // The drafts are no dependency, so that the results do not follow each keystroke in another tab.
+  const choice = useMemo(
+    () => open && withAnswered(chooseVersion(open, received, homework.drafts(), stored), open, received),
+    [open, received, stored],
+  );
+  const chosen = choice?.chosen;
+  const isSettled = open === undefined || (chosen !== undefined && fingerprintOf(chosen.assignment) === fingerprintOf(open));
+  useEffect(() => {
+    if (open === undefined || chosen === undefined || isSettled) return;
+    homework.keepHandedOut(open);
+    void showView('grade', chosen.assignment, { replace: true, id: chosen.id });
+  }, [open, chosen, isSettled]);
+  const answer = (version: GradingVersion): void => {
+    if (open === undefined || choice === undefined) return;
+    homework.keepHandedOut(open);
+    gradings.choose(fingerprintOf(open), { gradedWith: answerFor(choice, version) });
+    if (version.id === undefined) void showView('grade', version.assignment, { replace: true });
+  };
+  return { choice, isSettled, answer };
+}
+
+/** True if the results that are kept under `fingerprint` belong with the open version. */
+function isGradedBy(open: Assignment, fingerprint: string): boolean {
+  const kept = homework.authored(fingerprint);
+  if (kept?.seed !== open.seed) return false;
+  const [own, drafts] = [fingerprintOf(open), homework.drafts()];
+  const { received, choices } = gradings.read(fingerprint);
+  const isInTeach = drafts.some(([, draft]) => fingerprintOf(draft) === own);
+  return [choices.gradedWith, gradings.read(own).choices.gradedWith ?? choices.gradedWith].some((answer) => {
+    const { chosen, title } = chooseVersion(kept, received, drafts, answer);
+    if (chosen === undefined) return false;
+    // Where no assignment in Teach grades, the results follow the file or link that the lecturer opens.
+    return chosen.id === undefined ? !isInTeach && [kept.title, title].includes(open.title) : fingerprintOf(chosen.assignment) === own;
+  });
+}
+
 export interface GradedVersions {
   readonly versions: Versions | undefined;
-  /** Moves the results that are kept for another version to the open one. */
+  /** Moves the results that are kept for another version to the open one, at the lecturer's request. */
   readonly takeOver: (fingerprint: string) => void;
 }
 
-/** Versions with one title have one gradebook, which moves to the version that the lecturer opens. */
+/** The versions of an assignment have one gradebook, which moves to the version that grades when that is opened. */
 export function useGradedVersions(sheet: Worksheet | undefined, received: readonly Received[]): GradedVersions {
   const dropped = useMemo(() => {
     const assignments = received.flatMap((each) => (each.ok && !isResult(each.document) ? each.document : []));
@@ -76,7 +140,14 @@ export function useGradedVersions(sheet: Worksheet | undefined, received: readon
     if (versions === undefined || opened.current === sheet) return;
     opened.current = sheet;
     for (const fingerprint of gradings.fingerprints())
-      if (homework.authored(fingerprint)?.title === sheet?.assignment.title) takeOver(fingerprint);
+      if (sheet !== undefined && isGradedBy(sheet.assignment, fingerprint)) takeOver(fingerprint);
   }, [sheet, versions, takeOver]);
-  return { versions, takeOver };
+  const takeOverAndRemember = (fingerprint: string): void => {
+    if (sheet === undefined) return;
+    const choice = chooseVersion(sheet.assignment, gradings.read(fingerprint).received, homework.drafts());
+    const version = choice.options.find(({ assignment }) => fingerprintOf(assignment) === sheet.fingerprint);
+    takeOver(fingerprint);
+    gradings.choose(sheet.fingerprint, { gradedWith: answerFor(choice, version ?? { assignment: sheet.assignment }) });
+  };
+  return { versions, takeOver: takeOverAndRemember };
 }

@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { useWorkStore } from '#page/work/store.ts';
 import { type Scenario, toCompact } from '#scenario';
-import { carryResult, emptyResult, type Result, studentKey, type Versions, type Worksheet } from '../core/index.ts';
+import { carryResult, emptyResult, hasAddedPremise, type Result, studentKey, type Versions, type Worksheet } from '../core/index.ts';
 import { homework } from './stored-homework.ts';
 
 /** The student who works in this tab, as a result without answers, by the fingerprint of the assignment. Null: nobody has begun. */
@@ -63,9 +63,9 @@ export function changeStudent({ fingerprint }: Worksheet): void {
   useStudents.setState({ [fingerprint]: null });
 }
 
-export function recordAnswer({ fingerprint }: Worksheet, key: string, answer: string): void {
+export function recordAnswer({ fingerprint, tasks }: Worksheet, key: string, answer: string): void {
   const student = useStudents.getState()[fingerprint];
-  if (student) homework.recordAnswer(student, key, answer);
+  if (student) homework.recordAnswer(student, key, answer, hasAddedPremise(tasks.find((task) => task.key === key)));
 }
 
 export function recordSolution({ fingerprint }: Worksheet, key: string, scenario: Scenario, frame: number): void {

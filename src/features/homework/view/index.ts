@@ -6,6 +6,7 @@ export {
   changedQuestionLines,
   explanationOf,
   filledLines,
+  isAboutQuestion,
   listProblemText,
   noteText,
   optionsOf,

@@ -2,7 +2,22 @@
  * The English questions that a run can answer, and their explanations. Earlier releases wrote these sentences into lessons, and
  * ../generated.ts recognises them there, so a new wording needs the old one kept for that.
  */
+import { listed } from '#common';
+
 export const QUESTIONS_EN = {
+  premise: {
+    opening: 'Suppose that ',
+    suppose: (assumptions: readonly string[], question: string) => `Suppose that ${listed(assumptions)}. ${question}`,
+    /** For a question that begins with `opening`. `rest` is what follows that. */
+    supposeToo: (assumptions: readonly string[], rest: string) => `Suppose that ${listed(assumptions)}, and that ${rest}`,
+    rules: 'Raft’s rules hold from now on',
+    lost: 'the messages in flight are lost',
+    heals: 'the network heals',
+    resume: (nodes: string, count: number) => `${nodes} ${count === 1 ? 'resumes' : 'resume'}`,
+    allResume: 'paused nodes resume',
+    stayDown: (nodes: string, count: number) => `${nodes} ${count === 1 ? 'stays' : 'stay'} down`,
+    allStayDown: 'crashed nodes stay down',
+  },
   winner: {
     text: 'Which node will be the next leader?',
     explanation: (node: number, term: number) => `Node ${node} receives a majority of the votes and becomes the leader of term ${term}.`,

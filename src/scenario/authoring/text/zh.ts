@@ -2,6 +2,18 @@
 import type { QuestionWords } from './en.ts';
 
 export const QUESTIONS_ZH: QuestionWords = {
+  premise: {
+    opening: '假设',
+    suppose: (assumptions, question) => `假设${assumptions.join('，')}。${question}`,
+    supposeToo: (assumptions, rest) => `假设${assumptions.join('，')}，${rest}`,
+    rules: '今后 Raft 的规则都得到遵守',
+    lost: '传输中的消息全部丢失',
+    heals: '网络恢复',
+    resume: (nodes) => `${nodes} 继续运行`,
+    allResume: '暂停的节点继续运行',
+    stayDown: (nodes) => `${nodes} 一直宕机`,
+    allStayDown: '崩溃的节点一直宕机',
+  },
   winner: { text: '哪个节点会成为下一任领导者？', explanation: (node, term) => `节点 ${node} 获得多数选票，成为任期 ${term} 的领导者。` },
   fate: (index, term, node) => `未来的领导者是否会有${node} 的条目 ${index}（任期 ${term}）？`,
   vote: {
