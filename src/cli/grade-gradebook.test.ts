@@ -59,7 +59,7 @@ test.each(['0', '0.00'])('an existing grade of %s is kept and listed', async (ze
 });
 
 test('a file name and a typed id of different students list both, and fill neither cell', async () => {
-  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { '008.json': ['007', 2], 'r.json': ['009', 1] });
+  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { '008.json': ['007', 2], 'r.json': ['009', 1, 'Cy'] });
   expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
   expect(out).toMatch(/To check.*suggests Bob \(008\)\. The typed id 007 belongs to Ada \(007\)/s);
 });
@@ -68,7 +68,7 @@ test.each([
   ['007-result-Week-3.json', 'Bob'],
   ['007-result-Week-3 - Bob.json', ''],
 ])('a classmate’s id in %s with the typed name %j fills neither cell', async (file, name) => {
-  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { [file]: ['007', 2, name], 'r.json': ['009', 1] });
+  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { [file]: ['007', 2, name], 'r.json': ['009', 1, 'Cy'] });
   expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
   expect(out).toMatch(/To check.*suggests Bob \(008\)\. The typed id 007 belongs to Ada \(007\)/s);
 });
@@ -100,8 +100,8 @@ test("a result in a worksheet's online text belongs to its row", async () => {
 });
 
 test.each([
-  ['UTF-8 without a mark', 'Name;Nr\r\nZo\xc3\xab;007\r\n"B;""b""";008\r\n', 'Name;Nr;Week 3\r\nZo\xc3\xab;007;2\r\n"B;""b""";008;\r\n'],
-  ['a title and mixed line ends', 'Course\n\nName\tId\r\n"A\nB"\t7\rC\t8', 'Course\n\nName\tId\tWeek 3\r\n"A\nB"\t7\t2\rC\t8\t'],
+  ['UTF-8 without a mark', 'Name;Nr\r\nZo\xc3\xab;007\r\n"B;""b""";558\r\n', 'Name;Nr;Week 3\r\nZo\xc3\xab;007;2\r\n"B;""b""";558;\r\n'],
+  ['a title and mixed line ends', 'Course\n\nName\tId\r\n"A\nB"\t7\rC\t58', 'Course\n\nName\tId\tWeek 3\r\n"A\nB"\t7\t2\rC\t58\t'],
   ['no headings', '006\n007\n', '006,\n007,2\n'],
   ['one column', 'id\n007\n', 'id,Week 3\n007,2\n'],
   ['short rows', 'Id,Name,Group\n007,Ada\n', 'Id,Name,Group,Week 3\n007,Ada,,2\n'],
@@ -248,7 +248,7 @@ test.each([
 });
 
 test.each(['Total,,7', ',Average,7'])('the row "%s" is not a student', async (row) => {
-  const { written, out } = await fill(`Id,Name,HW0\n101,Ada,3\n102,Sum,4\n${row}\n`, { 'r.json': ['101', 1] });
+  const { written, out } = await fill(`Id,Name,HW0\n101,Ada,3\n102,Sum,4\n${row}\n`, { 'r.json': ['101', 1, 'Ada'] });
   expect(out).toContain('1 of 2 students');
   expect(written).toBe(`Id,Name,HW0,Week 3\n101,Ada,3,1\n102,Sum,4,\n${row},\n`);
 });

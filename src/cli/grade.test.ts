@@ -103,7 +103,7 @@ test('damaged, duplicate and foreign results are listed and do not stop the rest
     'empty.json': '',
     'essay.pdf': Uint8Array.of(0x25, 0x50, 0, 0, 0xff, 1, 2, 3),
     'foreign.json': perfectResult(await sheetOf({ ...SAMPLE, seed: 8, title: 'Week 4' }), 's2'),
-    'later.json': { ...good, version: 4 },
+    'later.json': { ...good, version: 99 },
     'no-id.json': { ...good, student: ' ' },
     'other.json': { ...SAMPLE, seed: 8 },
     'own.json': { ...SAMPLE, title: 'A corrected title' },

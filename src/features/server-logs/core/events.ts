@@ -7,7 +7,7 @@ import type { Member } from './members.ts';
 import { type DurationRange, durationRangeOf } from './precision.ts';
 import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
-import { type TransferCause, transferLinesOf } from './transfers.ts';
+import { ONE_TRANSFER, type TransferCause, transferLinesOf } from './transfers.ts';
 
 interface Happened {
   readonly at: Micros;
@@ -121,7 +121,7 @@ function transfersOf(run: ObservedRun): readonly ReportedEvent[] {
   const all = transferLinesOf(run).toSorted((a, b) => a.fact.at - b.fact.at);
   return all.flatMap(({ fact, from, to, cause }, i): readonly ReportedEvent[] => {
     const previous = all[i - 1];
-    const isRepeated = previous !== undefined && previous.from === from && previous.to === to && fact.at - previous.fact.at <= 2 * SECOND;
+    const isRepeated = previous !== undefined && previous.from === from && previous.to === to && fact.at - previous.fact.at <= ONE_TRANSFER;
     if (isRepeated || from === undefined || to === undefined) return [];
     return [{ type: 'transfer', ...happened(fact.at, from, fact), to: to.label, cause }];
   });

@@ -2,6 +2,10 @@
 import type { Fact } from './facts.ts';
 import type { Member } from './members.ts';
 import { type ObservedRun, written } from './run.ts';
+import { type Micros, SECOND } from './time.ts';
+
+/** The lines of one transfer lie within this time. */
+export const ONE_TRANSFER: Micros = 2 * SECOND;
 
 /**
  * `signal`: etcd hands over by itself when a signal stops it. `asked`: the leader's log shows no such stop, so a client has asked for it.
@@ -16,7 +20,7 @@ export interface Transfer {
   readonly cause: TransferCause;
 }
 
-function isStopping({ members, lifetimes }: ObservedRun, member: Member | undefined, at: Fact['at']): boolean {
+function isStopping({ members, lifetimes }: ObservedRun, member: Member | undefined, at: Micros): boolean {
   const lifetime = member && lifetimes[members.all.indexOf(member)]?.findLast(({ from }) => from <= at);
   return lifetime?.how === 'stopped' && lifetime.to !== undefined && lifetime.to <= at;
 }
@@ -29,8 +33,11 @@ export function transferLinesOf(run: ObservedRun): readonly Transfer[] {
     to,
     cause: isStopping(run, from, fact.at) ? 'signal' : otherwise,
   });
-  return [
-    ...written(run, 'transfer').map(({ fact, member }) => transfer(fact, member, run.members.of(fact.to), 'asked')),
-    ...written(run, 'timeout-now').map(({ fact, member }) => transfer(fact, run.members.of(fact.from), member, 'received')),
-  ];
+  const sent = written(run, 'transfer').map(({ fact, member }) => transfer(fact, member, run.members.of(fact.to), 'asked'));
+  const received = written(run, 'timeout-now').map(({ fact, member }) => {
+    const from = run.members.of(fact.from);
+    const sending = sent.find((each) => each.from === from && Math.abs(each.fact.at - fact.at) <= ONE_TRANSFER);
+    return transfer(fact, from, member, sending?.cause ?? 'received');
+  });
+  return [...sent, ...received];
 }
