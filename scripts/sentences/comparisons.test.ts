@@ -178,8 +178,8 @@ test('given entries that only one run commits are no detail, and the summaries c
   expect(contrastOf(outcome)).toEqual(['No entry is committed in this run.', 'Entries 1 to 5 are committed in this run.']);
   expect(outcome.cells('Repair')).toEqual([
     [
-      'Nodes 2 and 3 rejected AppendEntries 3 times, and node 2 overwrote conflicting entries.',
-      'Nodes 2 and 3 rejected AppendEntries twice, and node 2 overwrote conflicting entries.',
+      'Nodes 2 and 3 rejected 3 AppendEntries in all, and node 2 overwrote conflicting entries.',
+      'Nodes 2 and 3 rejected 2 AppendEntries in all, and node 2 overwrote conflicting entries.',
     ],
   ]);
 });
@@ -200,4 +200,32 @@ test('a running follower that lacks a committed entry in only one run is no deta
   expect(contrastOf(outcome)).toEqual(['Node 3 has not caught up.', 'Node 3 has every committed entry.']);
   expect(outcome.cells('Repair')).toEqual([]);
   expect(contrastOf(await checkedComparison(source, 'without 2'))).toBeUndefined();
+});
+
+test('steady writes that stop for lack of a majority are no detail, and each further difference has a row', async () => {
+  const steps = ['at 400ms: write-every 50ms', 'at 600ms: crash 2', 'crash 3', 'at 4s: restart 2', 'restart 3', 'at 5s: wait'];
+  const outcome = await checkedComparison(fileOf(FIVE, steps), 'voters 3');
+  expect(outcome.contrast.side).toBe(0);
+  expect(contrastOf(outcome)).toEqual([
+    expect.stringMatching(/^\d+ steady writes were acknowledged\.$/),
+    expect.stringMatching(/^\d+ steady writes were acknowledged\. No majority was available for 3\.4 s\.$/),
+  ]);
+  expect(outcome.cells('Outage')).toEqual([['A majority was always available.', 'No majority was available for 3.4 s.']]);
+  expect(outcome.cells('Also')).toEqual([]);
+});
+
+test('the steady writes that an omitted command would have started are no result', async () => {
+  const { remark } = await compare(fileOf(THREE, ['at 400ms: write-every 50ms', 'at 2s: wait']), 'without 1');
+  expect(remark.type).toBe('details');
+});
+
+test('a write that only one branch has committed is no detail', async () => {
+  const [first, second] = [[], ['at 600ms: put y = 2 at 1']].map((more) =>
+    runScenarioFile(readScenarioFile(fileOf(THREE, [`at 400ms: ${WRITE}`, ...more])).file, WITH_PROGRAMS),
+  );
+  const played = await playComparison(first, { type: 'branch', scenario: second.scenario });
+  expect(contrastOf(compareOutcomes(played, played.frames, EN))).toEqual([
+    'y=2 was not requested in this run.',
+    'y=2 is committed in this run.',
+  ]);
 });

@@ -7,15 +7,15 @@ import { CHECKS, problemsOfText } from './verify.testkit.ts';
 
 /** Labels, names, buttons and the glue between clauses claim nothing. */
 const NO_CLAIM =
-  /^summary\.(since|label|name|allLines|goToStep|keep|unavailable|unsupported|headline\.(sentence|withWrites))|^outcome\.(lastEvent|\w+Button)|\.label$/;
+  /^summary\.(since|label|name|allLines|goToStep|keep|unavailable|unsupported|headline\.(sentence|withWrites))|^changes\.(label|onlyInThisRun)|^outcome\.(lastEvent|\w+Button)|\.label$/;
 
 test('every kind of sentence in outcomes and comparisons has a check', () => {
-  const { summary, outcome, compare, harm } = EN;
+  const { summary, outcome, compare, harm, changes } = EN;
   const scenes = { clause: EN.scenes.clause, reason: EN.scenes.reason };
   const { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } = EN.story.reason;
   const story = { reason: { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } };
-  const kinds = pathsOf({ summary, outcome, harm, scenes, story, compare: { absent: compare.absent, leaderless: compare.leaderless } }).map(
-    (path) => path.join('.'),
+  const kinds = pathsOf({ summary, outcome, harm, scenes, story, changes, compare: { absent: compare.absent } }).map((path) =>
+    path.join('.'),
   );
   const checked = new Set(CHECKS.flatMap(({ keys }) => keys));
   expect(kinds.filter((kind) => !NO_CLAIM.test(kind) && !checked.has(kind))).toEqual([]);

@@ -44,11 +44,11 @@ const WAS_ABSENT = {
   paused: (_, node) => node.paused,
   'cut off': (run, node, leader) => isCut(run, leader.id, node.id),
   stopped: (_, node) => node.health === 'stopped',
-  'behind a faulty link': (run, node, leader) => runs(node) && !exchanges(run, leader, node, 'MsgApp'),
+  faulty: (run, node, leader) => runs(node) && !exchanges(run, leader, node, 'MsgApp'),
   'in a later term': (_, node, leader) => node.term > leader.term,
 };
 
-const NOT_NEEDED = `${NODES}, which (?:was|were) (${Object.keys(WAS_ABSENT).join('|')})`;
+const NOT_NEEDED = `${NODES}, (?:which|whose links?) (?:was|were) (${Object.keys(WAS_ABSENT).join('|')})`;
 
 function wasNotNeeded(run, request, text) {
   const absences = [...text.matchAll(new RegExp(NOT_NEEDED, 'g'))].flatMap(([, ids, cause]) => numbersIn(ids).map((id) => ({ id, cause })));
@@ -134,7 +134,7 @@ export const FAULT_CHECKS = [
     `(?:an )?acknowledgements? from ${NODES} (?:was|were) dropped`,
     ofNamedRequest((run, each, ids) => numbersIn(ids).every((id) => hasDroppedReply(run, each, id))),
   ],
-  ['scenes.reason.notNeeded', `the leader did not need ((?:${NOT_NEEDED}(?:, or |$))+)`, ofNamedRequest(wasNotNeeded)],
+  ['scenes.reason.notNeeded', `the leader had a majority without ((?:${NOT_NEEDED}(?:, or |$))+)`, ofNamedRequest(wasNotNeeded)],
   [
     'scenes.reason.absent',
     `((?:${ABSENT_NODES}(?:, (?:and )?|$))+)`,

@@ -148,8 +148,8 @@ function hasNoFault({ last, setup }) {
   return last.nodes.every(isSound) && last.links.every(isPlain);
 }
 
-function leaderlessMicros({ frames, end }) {
-  return frames.reduce((sum, { time, nodes, number }) => (nodes.some(leads) ? sum : sum + (frames[number + 1]?.time ?? end) - time), 0);
+function ledThroughout(run, id) {
+  return run.frames.slice(run.commands.find(({ step }) => step > run.from)?.step ?? run.from).every(({ nodes }) => leads(nodes[id - 1]));
 }
 
 export const HISTORY_CHECKS = [
@@ -164,17 +164,19 @@ export const HISTORY_CHECKS = [
     `${NODE} has taken over`,
     (run, id) => leadsAfterWin(run, id) && run.leaders.some(({ node, term }) => node !== +id && term < run.node(id).term),
   ],
-  [
-    'summary.headline.ledThroughout',
-    `${NODE} led throughout`,
-    (run, id) =>
-      run.frames.slice(run.commands.find(({ step }) => step > run.from)?.step ?? run.from).every(({ nodes }) => leads(nodes[id - 1])),
-  ],
+  ['summary.headline.ledThroughout', `${NODE} led throughout`, ledThroughout],
   ['summary.headline.leads story.state.leads', `${NODE} (?:leads|is the leader)`, (run, id) => leads(run.node(id))],
   [
     'summary.headline.notMembers',
     `${NODES} ha(?:s|ve) yet to join the cluster`,
     (run, ids) => eachNode(run, ids, ({ id }) => run.last.nodes.every(({ conf }) => ![...conf.voters, ...conf.learners].includes(id))),
+  ],
+  [
+    'summary.headline.stayedLeader',
+    `${NODES} (started|tried to start) (?:an election|elections), but ${NODE} stayed the leader`,
+    (run, ids, words, id) =>
+      ledThroughout(run, id) &&
+      eachNode(run, ids, (node) => lostCampaigns(run, node.id).some(({ isPreVote }) => !isPreVote || words !== 'started')),
   ],
   [
     'summary.headline.notElected',
@@ -250,8 +252,6 @@ export const HISTORY_CHECKS = [
     'there was no leader in terms? (.*)',
     (run, terms) => numbersIn(terms).every((term) => !run.leaders.some((leader) => leader.term === term)),
   ],
-  ['compare.leaderless.total', String.raw`for ([\d.]+ m?s) since the start`, (run, time) => isDuration(time, leaderlessMicros(run))],
-  ['compare.leaderless.total', 'a leader that cannot commit still counts as one', () => true],
 
   [
     'summary.catchUp.entries',

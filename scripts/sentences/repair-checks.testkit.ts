@@ -1,5 +1,6 @@
 /** The checks of the sentences about stalled followers and repaired logs. request-checks.testkit.ts explains the rows. */
-import { entryOn, hasCommitted, lastEntryOf, runs } from './evidence.testkit.ts';
+import { overwritesOf } from './changes-oracle.testkit.ts';
+import { hasCommitted, lastEntryOf, runs } from './evidence.testkit.ts';
 import { linkOf } from './history-checks.testkit.ts';
 import { eachNode, exactlyNodes, NODE, NODES, NUMBER } from './patterns.testkit.ts';
 
@@ -23,20 +24,10 @@ function beginsProbe(run, leader, id) {
   return run.commands.some(({ step }) => step > run.from && !isProbed(step - 1) && isProbed(step));
 }
 
-const arrivals = (run) => run.frames.slice(run.from + 1).filter(({ event }) => event.type === 'deliver');
-
 /** Returns the node of each rejection of AppendEntries for a log that does not match. */
 const rejecters = (run) => run.factsOf('AppendRejected').flatMap(({ step, node }) => (step > run.from ? node : []));
 
-/** Returns the nodes in whose logs an arriving entry has replaced another. */
-function overwriters(run) {
-  const overwrites = ({ number, event: { node, flight } }) =>
-    flight.message.entries.some(({ index, term }) => {
-      const [before, after] = [number - 1, number].map((step) => entryOn(run.node(node, step), index));
-      return before !== undefined && before.term !== term && after?.term !== before.term;
-    });
-  return arrivals(run).flatMap((frame) => (overwrites(frame) ? frame.event.node : []));
-}
+const overwriters = (run) => overwritesOf(run).map(({ node }) => node);
 
 function hasRejected(run, ids, times) {
   const count = { once: 1, twice: 2 }[times] ?? Number.parseInt(times, 10);
@@ -45,7 +36,7 @@ function hasRejected(run, ids, times) {
 
 const hasOverwritten = (run, ids) => exactlyNodes(run, ids, ({ id }) => overwriters(run).includes(id));
 const highestCommit = (run) => Math.max(0, ...run.frames.flatMap(({ nodes }) => nodes.map(({ commit }) => commit)));
-const REJECTED = `${NODES} rejected AppendEntries (once|twice|\\d+ times)`;
+const REJECTED = `${NODES} rejected (?:AppendEntries )?(once|twice|\\d+ times|\\d+(?= AppendEntries in all))(?: AppendEntries in all)?`;
 
 export const REPAIR_CHECKS = [
   [
@@ -58,7 +49,11 @@ export const REPAIR_CHECKS = [
     `${NODE} needs a snapshot, but its link (drops|holds) snapshots`,
     withoutLeader(filtersSnapshot),
   ],
-  ['outcome.stalled.snapshot', `${NODE} sends ${NODE} no entries until it learns the result of its snapshot`, isPausedIn('StateSnapshot')],
+  [
+    'outcome.stalled.snapshot',
+    `${NODE} sends ${NODE} no entries until it learns whether the snapshot has arrived`,
+    isPausedIn('StateSnapshot'),
+  ],
   ['outcome.stalled.window', `${NODE}’s window is full, so it gets no entries`, withoutLeader(() => isPausedIn('StateReplicate'))],
   ['outcome.stalled.probe', `${NODE} is probing ${NODE}, and sends further entries only after a reply`, isPausedIn('StateProbe')],
   ['scenes.clause.probes', `${NODE} has begun to probe ${NODE}`, beginsProbe],

@@ -77,10 +77,13 @@ export const STATE_CHECKS = [
   ],
   [
     'outcome.logsAhead',
-    `${NODES} (?:is|are) more up-to-date, and it cannot reach enough other voters for a majority`,
-    (run, ids) =>
+    `${NODES} (?:is|are) more up-to-date, and ${NODE} cannot reach enough other voters for a majority`,
+    (run, ids, id) =>
       run.last.nodes.some(
-        (candidate) => candidate.vote === candidate.id && eachNode(run, ids, (node) => isNewer(lastEntryOf(node), lastEntryOf(candidate))),
+        (candidate) =>
+          candidate.id === +id &&
+          candidate.vote === candidate.id &&
+          eachNode(run, ids, (node) => isNewer(lastEntryOf(node), lastEntryOf(candidate))),
       ),
   ],
   ['outcome.betterLog', 'a node with a more up-to-date log must start an election', isRule],

@@ -5,6 +5,7 @@ import { describeOutcome } from '#view/step';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
 import { CAUSE_CHECKS } from './cause-checks.testkit.ts';
+import { CHANGE_CHECKS } from './change-checks.testkit.ts';
 import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { FAULT_CHECKS } from './fault-checks.testkit.ts';
@@ -25,6 +26,7 @@ export const CHECKS = [
   ...FAULT_CHECKS,
   ...CAUSE_CHECKS,
   ...REPAIR_CHECKS,
+  ...CHANGE_CHECKS,
 ].map(([keys, pattern, passes]) => ({
   keys: keys.split(' '),
   pattern: new RegExp(`^${pattern}$`, 'i'),
@@ -96,7 +98,8 @@ export async function problemsOfComparison(first, change) {
       return cells[side] ? problemsOfText(evidence, cells[side].text.text).map((problem) => `${problem} (${label})`) : [];
     });
     evidence.lineKey = undefined;
-    const ofContrast = contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text.replace(' in this run', ''));
+    const ofContrast =
+      contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text.replace(/(?: only)? in this run/, ''));
     return [...problemsOfText(evidence, headlines[side].text), ...ofContrast, ...ofLines].map((problem) => `side ${side + 1}: ${problem}`);
   });
   const areIdentical = identityOf(sides[0]) === identityOf(sides[1]);

@@ -1,6 +1,6 @@
 /** Records the messages that the network has lost. A frame shows a lost message only for as long as it fades. */
-import { type Flight, type Frame, type FrameNumber, lastAtMost, sentBy } from '#sim';
-import type { AtStep } from './facts.ts';
+import { type Flight, type Frame, type FrameNumber, sentBy } from '#sim';
+import { type AtStep, countUpTo } from './facts.ts';
 
 export interface Loss extends AtStep {
   readonly flight: Flight;
@@ -26,12 +26,8 @@ export class Losses {
 
   /** Returns the losses after the step `from`, up to and including `to`. */
   between(from: FrameNumber, to: FrameNumber): readonly Loss[] {
-    const start = this.#countUpTo(from);
-    return this.#losses.slice(start, Math.min(this.#countUpTo(to), start + MOST_RETURNED));
-  }
-
-  #countUpTo(step: FrameNumber): number {
-    return lastAtMost(this.#losses.length, (position) => this.#losses[position]?.frame ?? 0, step) + 1;
+    const start = countUpTo(this.#losses, from);
+    return this.#losses.slice(start, Math.min(countUpTo(this.#losses, to), start + MOST_RETURNED));
   }
 }
 

@@ -38,6 +38,11 @@ const CAMPAIGNS = [
   { node: 1, terms: [2, 3], preVotes: 2, denial: 'outdated-log' },
   { node: 2, terms: [2], preVotes: 0 },
 ] as const;
+const OVERWRITES = [{ from: 2, to: 4, wasOnMajority: true }, undefined] as const;
+const HINDRANCES = [
+  { type: 'slow-disk', isOver: true },
+  { type: 'lossy-link', isOver: false },
+] as const;
 const NAMED_WRITE = { write: ['x=7', 'y=8'] } as const;
 const BOTH = [true, false] as const;
 const WORDS = ['甲', '乙'] as const;
@@ -150,6 +155,19 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
       [2, 1],
     ],
   },
+  'changes.won': { wins: [LEADERS, LEADERS.slice(0, 1)], isInBetween: BOTH },
+  'changes.status': { status: ['running', 'stopped'] },
+  'changes.stopped': { cause: ['flush-failed', undefined] },
+  'changes.overwrote': { lost: OVERWRITES },
+  'changes.deleted': { lost: OVERWRITES },
+  'changes.behind': { cause: HINDRANCES, isExact: BOTH },
+  'changes.staysBehind': { cause: HINDRANCES },
+  'changes.fellBehind': { cause: HINDRANCES },
+  'changes.onlyInThisRun': { clause: WORDS },
+  'changes.notRequested': { isRepeat: BOTH },
+  'scenes.reason.kindFailed': { kind: ['write', 'change'] },
+  'summary.headline.stayedLeader': { rivals: [[1], [2, 3]], wereCandidates: BOTH },
+  'summary.headline.beforeWin': { clause: WORDS, term: [2, undefined] },
   'outcome.logsAhead': { ahead: [[1, 2], [3]], last: [LAST, NONE] },
   'outcome.lag': { cause: ['down', 'unsent'], lacksEntries: BOTH },
   'commands.notRepeatedList': { commands: [['甲'], ['甲', '乙']] },

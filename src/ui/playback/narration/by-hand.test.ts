@@ -22,7 +22,7 @@ function repairsByHand(frames, isScene) {
     if (facts.some(({ type }) => type === 'AppendRejected')) return new RegExp(`^Node ${event.node} rejects`);
     const { from, reject } = event.flight.message;
     const [was, is] = [previous.nodes, nodes].map((all) => all[event.node - 1].progress.find(({ id }) => id === from)?.next);
-    return reject && is < was ? new RegExp(`^Node ${event.node} lowers nextIndex for node ${from} to ${is}$`) : [];
+    return reject && is < was ? new RegExp(`^Node ${event.node} lowers node ${from}’s nextIndex to ${is}$`) : [];
   });
 }
 

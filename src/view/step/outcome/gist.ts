@@ -13,26 +13,34 @@ export interface Gist {
 interface GistOptions {
   /** The run has settled in a state that needs an explanation. Under a failed request, that state must be its cause. */
   readonly isTroubled: boolean;
-  readonly hasFailedRequest?: boolean;
   readonly leaderCount: number;
 }
 
 /** Prefers violations and lost writes, then the reason why the cluster is stuck, and then the most important line of the history. */
-export function gistOf(
-  lines: readonly TaggedLine[],
-  { isTroubled, hasFailedRequest = false, leaderCount }: GistOptions,
-  text: Catalogue,
-): Gist | undefined {
+export function gistLines(lines: readonly TaggedLine[], { isTroubled, leaderCount }: GistOptions): readonly TaggedLine[] {
   const now = lines.find(({ key }) => key === 'now');
-  // The headline has reported the loss of its own subject.
-  const urgent = lines.filter(({ rank, isLoss }) => rank === 'safety' || (isLoss === true && rank !== 'subject'));
+  const urgent = lines.filter(isUrgent);
   // The headline names a single leader, and a node that has just caught up.
   const addsToHeadline = ({ key }: TaggedLine): boolean => key !== 'returns' && (key !== 'leaders' || leaderCount > 1);
   const [mostImportant] = lines.filter(addsToHeadline).sort((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank));
   const ordinary = isTroubled && now !== undefined ? now : mostImportant;
-  const chosen = urgent.length > 0 || ordinary === undefined ? urgent : [ordinary];
-  const words = sentences({ text }, ...chosen.map((line) => standalone(line, text)));
-  return words ? { text: sentenceOf(words), isUrgent: urgent.length > 0 || hasFailedRequest } : undefined;
+  return urgent.length > 0 || ordinary === undefined ? urgent : [ordinary];
+}
+
+/** `changes` are the sentences about what neither the headline nor the chosen lines tell. */
+export function gistOf(
+  chosen: readonly TaggedLine[],
+  changes: readonly string[],
+  hasFailedRequest: boolean,
+  text: Catalogue,
+): Gist | undefined {
+  const words = sentences({ text }, ...chosen.map((line) => standalone(line, text)), ...changes);
+  return words ? { text: sentenceOf(words), isUrgent: chosen.some(isUrgent) || hasFailedRequest } : undefined;
+}
+
+/** The headline has reported the loss of its own subject. */
+function isUrgent({ rank, isLoss }: TaggedLine): boolean {
+  return rank === 'safety' || (isLoss === true && rank !== 'subject');
 }
 
 /** Adds the label to a line that has no subject of its own. */

@@ -2,10 +2,11 @@
 
 import { commitAt } from '../../summary/summary.ts';
 import { consequenceAt } from '../manual/consequence.ts';
-import { sceneSubject } from '../scenes/findings.ts';
 import { announcementAt } from '../scenes/first-commands.ts';
 import { toldOutcomeAt } from '../scenes/scene-outcome.ts';
+import { sceneSubject } from '../scenes/scene-subject.ts';
 import { lostWritesOf } from './headline.ts';
+import { lastingLagText } from './lag-text.ts';
 import { standingOutcomeStep } from './outcome-at.ts';
 import { hasEnded, outcomeSearch } from './search.ts';
 import { withOutcome } from './with-outcome.ts';
@@ -19,6 +20,7 @@ export const OUTCOMES = {
   hasEnded,
   lostWrites: lostWritesOf,
   commitAt,
+  lastingLagText,
   consequenceAt,
   announcementAt,
 };

@@ -12,9 +12,9 @@ interface OwnText {
 }
 
 export function ownResultText(scope: SceneScope, result: OwnResult): OwnText {
-  const { summary, text } = scope;
+  const { run, summary, text } = scope;
   if (result.type === 'step') return stepText(scope, result.step);
-  if (result.type === 'repair') return { headline: repairsText(summary, text) as string, reason: text.story.rule.consistency };
+  if (result.type === 'repair') return { headline: repairsText(run, summary, text) as string, reason: text.story.rule.consistency };
   const { snapshot, caughtUp } = text.scenes.reason;
   return {
     headline: text.summary.headline.sentence([text.summary.catchUp[result.way](result.nodes)]),

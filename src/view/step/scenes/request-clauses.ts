@@ -20,6 +20,7 @@ interface RequestClause {
   readonly words: string;
   /** The most important of the groups that the clause covers. */
   readonly group: RequestGroup;
+  readonly requests: readonly RequestFate[];
 }
 
 /** The most important clause comes first. */
@@ -30,9 +31,9 @@ export function requestClauses(scope: SceneScope): readonly RequestClause[] {
   const firstOfEachKey = groups.filter((group, position) => keys.indexOf(keyOf(group)) === position);
   return firstOfEachKey.map((group) => {
     const verb = verbOf(group);
-    if (verb === undefined) return { words: keyOf(group), group };
+    if (verb === undefined) return { words: keyOf(group), group, requests: group.requests };
     const requests = groups.filter((other) => verbOf(other) === verb).flatMap((other) => other.requests);
-    return { words: sharedClause(scope, verb, requests), group };
+    return { words: sharedClause(scope, verb, requests), group, requests };
   });
 }
 

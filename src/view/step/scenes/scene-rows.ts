@@ -5,8 +5,9 @@ import { hasOutcomes, type Outcome } from '../outcome/outcome.ts';
 import type { NarratedRun } from '../run.ts';
 import { type CommandScene, commandScenesOf } from './command-scenes.ts';
 import { commandsText } from './commands-text.ts';
-import { findingsOf, sceneSubject } from './findings.ts';
+import { findingsOf } from './findings.ts';
 import { sceneOutcome } from './scene-outcome.ts';
+import { sceneSubject } from './scene-subject.ts';
 import { type SceneText, sceneText } from './scene-text.ts';
 
 const MOST_COMMANDS = 12;

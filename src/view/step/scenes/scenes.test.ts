@@ -16,7 +16,7 @@ test.each([
   ['a dropped reply', () => demonstrate({}, [write(7), 15_000, drop('MsgAppResp', 3)]), /[Aa]cknowledgements? from nodes? .* dropped/],
   ['a dropped heartbeat', () => demonstrate({}, drop('MsgHeartbeat', 1)), 'only if it hears nothing from the leader'],
   ['a split vote', DEMONSTRATIONS['split-vote'], 'Nodes 2 and 5 split the vote in term 2'],
-  ['a crashed follower', () => demonstrate({}, crash(1), write(7)), 'did not need node 1, which was down'],
+  ['a crashed follower', () => demonstrate({}, crash(1), write(7)), 'had a majority without node 1, which was down'],
   ['a second crashed follower', () => demonstrate({}, crash(1), write(7), crash(2)), 'Nodes 1 and 2 are down.'],
   ['a partition around followers', () => demonstrate({}, partition([1, 2, 3], [4, 5])), 'Nodes 4 and 5 are cut off from node 3.'],
   ['a partition around the leader', () => demonstrate({}, partition([3, 4], [1, 2, 5])), 'Node 3 is cut off from a majority'],
@@ -32,7 +32,7 @@ test('after a power failure, the paper’s leader does not know that the survivi
 test('an election that the user starts at a restarted node is told, and not only that the node has caught up', () => {
   const run = demonstrate({}, crash(1), write(7), crash(3), [restart(1), campaign(1)]);
   expect(resultsOf(run).at(-1)).toMatchObject({
-    headline: expect.stringContaining('node 1 did not win'),
+    headline: expect.stringContaining('Node 1 started an election, but'),
     furtherNews: 'Node 1 has caught up from the log.',
   });
 });

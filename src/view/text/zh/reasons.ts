@@ -79,8 +79,9 @@ const APPENDS = {
       : `它的${ref.entry(index)} 任期为 ${term}，与领导者的相同，因此两份日志到此为止一致。`,
   alreadyCommitted: (index, commit) => `该消息从${ref.entry(index)} 之后开始，但截至 ${commit} 的条目在本地均已提交。`,
   alreadyCommittedSo: (commit) => `它响应：日志已匹配到${ref.entry(commit)}。`,
-  missing: (index, last) => `请求接在${ref.entry(index)} 之后，但该节点的日志${last === 0 ? '为空' : `结束于${ref.entry(last)}`}。`,
-  mismatch: (index, own, theirs) => `请求接在任期 ${theirs} 的${ref.entry(index)} 之后，但该节点在这个索引上的条目属于任期 ${own}。`,
+  missing: (index, last) => `请求的 prevLogIndex 是 ${index}，但该节点的日志${last === 0 ? '为空' : `结束于${ref.entry(last)}`}。`,
+  mismatch: (index, own, theirs) =>
+    `请求的 prevLogIndex 是 ${index}，prevLogTerm 是 ${theirs}，但该节点的${ref.entry(index)} 属于任期 ${own}。`,
   hint: (index, term) =>
     index === 0
       ? '响应提示领导者从第一个条目开始发送。'

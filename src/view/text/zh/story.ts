@@ -59,6 +59,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     printed: (node, line) => `${ref.node(node)} 响应：${line}`,
     printedTable: (node) => `${ref.node(node)} 以表格响应`,
     writes: '客户端持续写入',
+    writesAtOnce: '客户端同时发出多个写入',
     commands: '客户端持续发送命令',
     noMajority: '选举已多次失败',
     keepsCampaigning: (ids, leader) => `${nodes(ids)}不断竞选，但${ref.node(leader)} 仍是领导者`,

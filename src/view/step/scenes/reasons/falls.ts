@@ -3,7 +3,7 @@ import type { Leadership, RequestFate } from '../../../summary/facts.ts';
 import { leadersUpTo } from '../../../summary/summary.ts';
 import { type Fall, fallOf } from '../causes/fall.ts';
 import { predecessorOf } from '../findings.ts';
-import { type Candidate, isSound, type SceneScope } from './scope.ts';
+import { type Candidate, isSound, type SceneScope, telling } from './scope.ts';
 
 /** Returns the leader's fall, if it happened in this scene. */
 export function fallIn(scope: SceneScope, leadership: Leadership | undefined): Fall | undefined {
@@ -27,10 +27,10 @@ export function stopAfterRequest(scope: SceneScope, { node, appended, frame }: R
 }
 
 /** `isLatest`: the headline counts several leaders, and this fall was the last. */
-export function fallText({ text }: SceneScope, fall: Fall | undefined, isLatest: boolean = false): Candidate {
-  const words = text.scenes.reason;
+export function fallText(scope: SceneScope, fall: Fall | undefined, isLatest: boolean = false): Candidate {
+  const words = scope.text.scenes.reason;
   if (fall === undefined) return undefined;
-  if (fall.type === 'stop') return words.stopped(fall.leader, fall.isDiskFull, isLatest);
+  if (fall.type === 'stop') return telling(scope, { stopped: [fall.leader] }, words.stopped(fall.leader, fall.isDiskFull, isLatest));
   const { follower, leader, cause } = fall;
   return cause === undefined ? words.heardNothing(follower, leader, isLatest) : words.timedOut(follower, leader, cause, isLatest);
 }

@@ -4,6 +4,7 @@ import { lettersOf } from '../../../drawing/index.ts';
 import type { Catalogue } from '../../../text/catalogue.ts';
 import { sentenceOf } from '../../../text/references.ts';
 import { sentences } from '../../context.ts';
+import type { Told } from '../../outcome/changes.ts';
 import type { Outcome } from '../../outcome/outcome.ts';
 import { keepsCommits } from '../../outcome/request-text.ts';
 import type { NarratedRun } from '../../run.ts';
@@ -14,6 +15,8 @@ export interface SceneScope extends Findings, Omit<Outcome, 'state'> {
   /** The frame of the step `to`. */
   readonly frame: Frame;
   readonly text: Catalogue;
+  /** What each candidate tells, if it has declared that. Only the candidates that reach the caption count. */
+  readonly declared: Map<string, Told>;
 }
 
 /** A sentence, or undefined if the frames have no evidence for it. */
@@ -26,6 +29,12 @@ export const MOST_LETTERS = 170;
 export function twoSentences({ text }: Pick<SceneScope, 'text'>, first: Candidate, seconds: readonly Candidate[]): Candidate {
   const reasons = seconds.filter((second) => second !== undefined).map((second) => sentences({ text }, first, second) as string);
   return reasons.find((reason) => lettersOf(sentenceOf(reason).text) <= MOST_LETTERS) ?? first;
+}
+
+/** Returns the sentence, and notes which changes it tells, so that the caption need not repeat them. */
+export function telling({ declared }: SceneScope, told: Told, sentence: string): string {
+  declared.set(sentence, told);
+  return sentence;
 }
 
 /** True if a sentence may rely on Raft's rules. */
