@@ -31,14 +31,16 @@ function writerFinder(logs: ReadLogs): (fact: Fact) => string {
   };
 }
 
-/** Returns how many of each fact's lines no other file has. Lines that are repeated within a file all count. */
-function freshCounts(files: readonly (readonly Fact[])[], lineKeys: LineKeys): readonly (readonly [Fact, number])[] {
-  const counted = new Map<LineKey, number>();
-  const sizeOf = (facts: readonly Fact[]): number => facts.reduce((sum, fact) => sum + (lineKeys.get(fact)?.length ?? 0), 0);
+/** Returns how many of each fact's lines no other file has. Lines that are repeated within a file all count. The lines of `known` do not. */
+function freshCounts(facts: readonly Fact[], known: readonly Fact[], lineKeys: LineKeys): readonly (readonly [Fact, number])[] {
+  const files = [...Map.groupBy(facts, ({ file }) => file).values()];
+  if (files.length < 2 && known.length === 0) return [];
+  const counted = new Map<LineKey, number>(known.flatMap((fact) => lineKeys.get(fact) ?? []).map((key) => [key, Number.POSITIVE_INFINITY]));
+  const sizeOf = (own: readonly Fact[]): number => own.reduce((sum, fact) => sum + (lineKeys.get(fact)?.length ?? 0), 0);
   // The longest file comes first, so that nothing remains of an excerpt from it.
   return files
     .toSorted((a, b) => sizeOf(b) - sizeOf(a))
-    .flatMap((facts) => {
+    .flatMap((own) => {
       const inFile = new Map<LineKey, number>();
       const isFresh = (key: LineKey): boolean => {
         const occurrence = (inFile.get(key) ?? 0) + 1;
@@ -47,20 +49,17 @@ function freshCounts(files: readonly (readonly Fact[])[], lineKeys: LineKeys): r
         counted.set(key, occurrence);
         return true;
       };
-      return facts.map((fact) => [fact, lineKeys.get(fact)?.filter(isFresh).length ?? 0] as const);
+      return own.map((fact) => [fact, lineKeys.get(fact)?.filter(isFresh).length ?? 0] as const);
     });
 }
 
 export function withoutOverlaps(logs: ReadLogs, lineKeys: LineKeys): ReadLogs {
   const withCounts = new Set([...lineKeys.keys()].map(({ file }) => file));
   if (!mayOverlap(logs.streams.filter(({ file }) => withCounts.has(file)))) return logs;
-  const byWriter = [...Map.groupBy(lineKeys.keys(), writerFinder(logs)).values()];
-  const counts = new Map(
-    byWriter.flatMap((facts) => {
-      const files = [...Map.groupBy(facts, ({ file }) => file).values()];
-      return files.length > 1 ? freshCounts(files, lineKeys) : [];
-    }),
-  );
+  const byWriter = [...Map.groupBy(lineKeys.keys(), writerFinder(logs))];
+  // An excerpt may name no member. Its lines then count only if no member's log has them.
+  const attributed = byWriter.flatMap(([writer, facts]) => (writer === '' ? [] : facts));
+  const counts = new Map(byWriter.flatMap(([writer, facts]) => freshCounts(facts, writer === '' ? attributed : [], lineKeys)));
   const recounted = (fact: Fact): readonly Fact[] => {
     const count = counts.get(fact);
     if (count === undefined || count === lineKeys.get(fact)?.length) return [fact];

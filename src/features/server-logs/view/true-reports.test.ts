@@ -34,6 +34,10 @@ describe('a line in two files', () => {
     expect([countsOf(logs), countsOf(logsFrom(reducedText(logs)))]).toEqual([[3], [3]]);
   });
 
+  test('counts once if the excerpt names no member', () => {
+    expect(countsOf(logsOf({ ...LEADER_KILLED, 'a.log': [own(A, 0), slow(1), slow(2)], 'excerpt.log': [slow(1), slow(2)] }))).toEqual([2]);
+  });
+
   test('counts once where the files overlap in part', () => {
     expect(countsIn([odd(1), odd(2), odd(3)], [odd(2), odd(3), odd(4)])).toEqual([4]);
   });
