@@ -27,7 +27,7 @@ function lettersOf(text: string): readonly { readonly letter: string; readonly a
   return [...text.matchAll(/\S/g)].map(({ 0: letter, index }) => ({ letter: letter.normalize('NFKC').toLowerCase(), at: index }));
 }
 
-/** Of several places that read like `text`, the one with the most similar surroundings counts. */
+/** Finds `text` in the typed line. If it occurs several times, the occurrence with the most similar surroundings is chosen. */
 function spanOf(text: string, typed: string, { before, after }: Surroundings): { readonly text: string; readonly rest: string } {
   const code = typed.slice(0, tidyLine(typed).length).trimEnd();
   const line = lettersOf(code);
