@@ -1,5 +1,6 @@
 /** A stock Firefox, driven by Puppeteer over WebDriver BiDi. Playwright sends commands that only its own build of Firefox knows. */
 import { type LaunchOptions, launch, type Page } from 'puppeteer-core';
+import { expect } from '../support/expect.ts';
 import { watchFirefoxPage } from '../support/watch.ts';
 import type { Role, Screen } from './engines.ts';
 import { CANDIDATES, candidatesOfThisPage, marksOfThisPage, placesInThisPage } from './in-page.ts';
@@ -13,23 +14,20 @@ export async function launchFirefox(executablePath: string, options: LaunchOptio
   return page;
 }
 
-/** The selector of an element with this role and exactly this name, as Firefox computes them. */
-export const byRole = (role: string, name: string): string => `aria/[name="${name}"][role="${role}"]`;
-
 export function firefoxScreen(page: Page): Screen {
-  const nameOf = async (role: Role, name: RegExp): Promise<string | undefined> => {
+  // Firefox's accessibility tree would slow down every step, so the page finds the controls.
+  const control = async (role: Role, name: RegExp) => {
     const candidates = await page.evaluateHandle(candidatesOfThisPage, CANDIDATES[role], name.source);
-    const found = await candidates.evaluate(([first]) => first && (first.ariaLabel ?? first.innerText.trim()));
-    return found !== undefined && (await page.$(byRole(role, found))) !== null ? found : undefined;
+    return (await candidates.getProperty('0')).asElement();
   };
-  const control = async (role: Role, name: RegExp) => page.locator(byRole(role, await nameOf(role, name)));
   return {
     goto: async (address) => void (await page.goto(address)),
     places: (wanted) => page.evaluate(placesInThisPage, wanted),
     press: (key) => page.keyboard.press(key),
     marks: () => page.evaluate(marksOfThisPage),
-    nameOf,
-    click: async (role, name) => (await control(role, name)).click(),
+    nameOf: async (role, name) => (await control(role, name))?.evaluate((found) => found.ariaLabel ?? found.innerText.trim()),
+    // React may replace a control before the click.
+    click: (role, name) => expect(async () => (await control(role, name)).click()).toPass({ timeout: 60_000 }),
     drag: async ([first, ...others]) => {
       await page.mouse.move(first.x, first.y);
       await page.mouse.down();
@@ -38,7 +36,7 @@ export function firefoxScreen(page: Page): Screen {
     },
     evaluate: (inPage, argument) => page.evaluate(inPage, argument),
     resize: (width, height) => page.setViewport({ width, height }),
-    valueOf: async (name) => (await control('textbox', name)).map(({ value }) => value).wait(),
+    valueOf: async (name) => (await control('textbox', name)).evaluate(({ value }) => value),
     // The page is watched, and support/test.ts fails the test.
     breaches: async () => [],
     close: () => page.browser().close(),

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
-import { byRole, firefoxScreen, launchFirefox } from '../engines/firefox.ts';
+import { firefoxScreen, launchFirefox } from '../engines/firefox.ts';
 import { Journey } from '../engines/journey.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header, lab, transport } from '../support/controls.ts';
@@ -216,17 +216,18 @@ test('Check and Run work in Firefox', async () => {
   expect(executablePath, 'CI must test in Firefox').toBeDefined();
   const page = await launchFirefox(executablePath);
   const screen = firefoxScreen(page);
-  const textOf = async (role: string, name: string) => (await page.$(byRole(role, name)))?.evaluate((element) => element.textContent);
+  const verdictText = () => page.evaluate(() => document.querySelector('[aria-label="What went wrong"]')?.textContent ?? '');
   try {
     const journey = new Journey(screen);
     await journey.open('', '?tab=own-raft');
     // The editor is in a shadow root.
-    await page.waitForSelector('>>> [aria-label="Code of your Raft"] ::-p-text(Begin here)');
-    await page.locator(byRole('combobox', 'Program')).fill('lost-entries');
+    const code = await page.waitForSelector('>>> [aria-label="Code of your Raft"]');
+    await expect.poll(() => code.evaluate(({ textContent }) => textContent)).toContain('Begin here');
+    await page.select('[aria-label="Program"]', 'lost-entries');
     await journey.click('button', /^Check$/);
-    await expect.poll(() => textOf('region', 'What went wrong'), SLOW).toContain(LOST_ENTRIES);
+    await expect.poll(verdictText, SLOW).toContain(LOST_ENTRIES);
     await journey.click('button', /^Run$/);
-    await expect.poll(() => textOf('region', 'What went wrong'), SLOW).toBeUndefined();
+    await expect.poll(verdictText, SLOW).toBe('');
     await journey.hurry();
     await expect.poll(() => screen.nameOf('button', /^Node \d+, leader/), SLOW).toBeDefined();
   } finally {

@@ -5,7 +5,7 @@ import { EN } from '#view/text';
 import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
 import { findFirefox } from '../../scripts/testing/find-engines.mjs';
-import { byRole, launchFirefox } from '../engines/firefox.ts';
+import { launchFirefox } from '../engines/firefox.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { presenter } from '../support/controls.ts';
 import { chromium, expect, test } from '../support/test.ts';
@@ -116,14 +116,14 @@ test('Firefox stays in full screen when progress is saved and when Esc closes a 
 
     xdotool('key', 'p');
     await expect.poll(state).toEqual({ isFullScreen: true, hasAsked: false });
-    await page.waitForSelector(byRole('region', EN.present.label), { visible: true });
+    await page.waitForSelector(`[aria-label="${EN.present.label}"]`, { visible: true });
     const before = await progress();
     xdotool('key', 'Next');
     await expect.poll(progress).not.toBe(before);
     xdotool('key', 'q');
-    await page.waitForSelector('aria/[role="dialog"]', { visible: true });
+    await page.waitForSelector('[role=dialog]', { visible: true });
     xdotool('key', 'Escape');
-    await page.waitForSelector('aria/[role="dialog"]', { hidden: true });
+    await page.waitForSelector('[role=dialog]', { hidden: true });
     expect(await state()).toEqual({ isFullScreen: true, hasAsked: false });
 
     xdotool('key', 'Escape');
