@@ -39,7 +39,7 @@ function unsaidIn(files: readonly FileWords[], paths: readonly (readonly string[
 const BY_CODE = ['notices', 'presets', 'events.droppedBecause'];
 
 /** What the sentences of a run are called where they are told. */
-const ALSO: Readonly<Record<string, string>> = { events: 't' };
+const ALSO: Readonly<Record<string, string>> = { events: 't', not: 'whyNotWords' };
 
 function isSaid(files: readonly FileWords[], path: readonly string[]): boolean {
   const table = BY_CODE.find((each) => path.join('.').startsWith(`${each}.`))?.split('.').length;
