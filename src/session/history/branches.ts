@@ -36,6 +36,23 @@ export function branchesOf(revisions: Revisions, current: Revision): readonly Br
   return [...branches];
 }
 
+/**
+ * Returns the branches of the runs that the user has left, the latest run first. A run itself is not among them, because the browser's
+ * history has its address. If only a reload has brought a run's branches, all of them are returned.
+ */
+export function branchesOfLeftRuns(revisions: Revisions, current: Revision): readonly Pick<Branch, 'revision'>[] {
+  const { past, future, lost } = revisions;
+  const found: Pick<Branch, 'revision'>[] = [];
+  const seen = [current];
+  for (const revision of [...future.toReversed(), ...past.toReversed(), ...lost.toReversed()]) {
+    if (seen.some(({ scenario }) => lastCommonFrame(revision.scenario, scenario) >= 0)) continue;
+    seen.push(revision);
+    if (lost.includes(revision)) found.push({ revision });
+    found.push(...branchesOf(revisions, revision));
+  }
+  return found;
+}
+
 /** The results of `isOnTheWay`. Every command asks again about the same pairs. */
 const knownPairs = new WeakMap<Revision, WeakMap<Revision, boolean>>();
 

@@ -6,7 +6,7 @@ import type { Player } from '../playback/player.ts';
 import { actsUpTo, isSameRun, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun, OnCancel } from '../run/live-run.ts';
 import { enterRun, type SessionState, stop, update } from '../state/store.ts';
-import { type Branch, branchesOf, isOnTheWay } from './branches.ts';
+import { type Branch, branchesOf, branchesOfLeftRuns, isOnTheWay } from './branches.ts';
 import {
   lostOfLinks,
   moveToAdjacentRun,
@@ -28,6 +28,14 @@ export interface HistorySnapshot {
   readonly isChanged: boolean;
 }
 
+/** The cached lists of branches, with their inputs. */
+interface BranchLists {
+  readonly of: Revisions;
+  readonly scenario: Scenario;
+  readonly open: readonly Branch[];
+  readonly all: readonly Pick<Branch, 'revision'>[];
+}
+
 /**
  * Invariants:
  * - Undo and redo restore a whole revision: the run, its own bookmarks, its comparison and the positions of both runs.
@@ -41,8 +49,7 @@ export class History {
   #restored: Revision | undefined;
   /** The id of the run that the user changed last. */
   #changedRunId: number | undefined;
-  /** The cached result of `branches()`, with its inputs. */
-  #branches: { readonly of: Revisions; readonly scenario: Scenario; readonly list: readonly Branch[] } | undefined;
+  #branches: BranchLists | undefined;
 
   constructor(run: LiveRun, player: Player, store: StoreApi<SessionState>) {
     this.#run = run;
@@ -217,11 +224,21 @@ export class History {
 
   /** Returns the branches, latest first. The array keeps its identity until they change. */
   branches(): readonly Branch[] {
+    return this.#branchLists().open;
+  }
+
+  /** Returns what a reload should keep: the open run's branches, and then those of the runs that Back leads to. */
+  branchesToSave(): readonly Pick<Branch, 'revision'>[] {
+    return this.#branchLists().all;
+  }
+
+  #branchLists(): BranchLists {
     const [of, scenario] = [this.#revisions, this.#run.scenario()];
     if (this.#branches?.of !== of || this.#branches.scenario !== scenario) {
-      this.#branches = { of, scenario, list: branchesOf(of, this.current()) };
+      const open = branchesOf(of, this.current());
+      this.#branches = { of, scenario, open, all: [...open, ...branchesOfLeftRuns(of, this.current())] };
     }
-    return this.#branches.list;
+    return this.#branches;
   }
 
   /** Replaces the history with what a reload keeps: the commands of a changed slide as undo steps, and the branches, latest first. */

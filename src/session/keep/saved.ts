@@ -14,7 +14,7 @@ export interface Saved {
   readonly now: VirtualTime;
   readonly speed: number;
   readonly live: boolean;
-  /** Links to the ends of other futures; absent in older saves. */
+  /** Links to the ends of the branches of this run, and then of the runs that were left. Absent in older saves. */
   readonly branches?: readonly string[];
   /** The link to a changed slide's original, at its place. */
   readonly original?: string | undefined;
