@@ -140,6 +140,16 @@ test('the scenario editor keeps typed text until the current run is inserted', a
   await expect(editor).toContainText('# My comment');
   await expect(page.getByText(/^This is the text that you edited last/)).toBeVisible();
   await button(page, 'Insert the current run').click();
+  await button(page, 'Keep my text').click();
+  await page
+    .getByRole('dialog')
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'other.raft', mimeType: 'text/plain', buffer: Buffer.from('write x=1') });
+  await expect(page.getByRole('alert')).toContainText('Replace your text with “other.raft”?');
+  await expect(editor).toContainText('# My comment');
+  await button(page, 'Insert the current run').click();
+  await expect(page.getByRole('alert')).toContainText('Replace your text with the current run?');
+  await button(page, 'Replace my text').click();
   await expect(editor).not.toContainText('# My comment');
   await page.reload();
   await openEditor();
