@@ -351,3 +351,20 @@ test('the quorum is lost for good, a backup is restored, and its keys are read b
   });
   await expectNoViolation(page, ['light', 'dark'], 'restored etcd');
 });
+
+test('a half-typed line outlasts a visit to another view, but does not follow into another run', async ({ page }) => {
+  const cluster = await openCluster(page);
+  const prompt = page.getByRole('textbox', { name: /^Command on n/ });
+  await prompt.fill('etcdctl put city');
+  await prompt.blur();
+  await page.keyboard.press('v');
+  await expect(prompt).toBeHidden();
+  await expect(async () => {
+    await page.keyboard.press('v');
+    await expect(prompt).toBeVisible({ timeout: 2_000 });
+  }).toPass();
+  await expect(prompt).toHaveValue('etcdctl put city');
+  await page.evaluate(() => location.assign('#etcd-auto-compaction'));
+  await cluster.settled();
+  await expect(prompt).toHaveValue('');
+});
