@@ -3,7 +3,7 @@ import { navigate } from '#page/route.ts';
 import type { AuthoredItem } from '#ui/feature.ts';
 import type { Language } from '#view/text';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { homework } from './stored-homework.ts';
+import { homework, isCopyId } from './stored-homework.ts';
 
 export function authoredAssignments(language: Language): readonly AuthoredItem[] {
   const { homework: words } = HOMEWORK_WORDS[language];
@@ -11,7 +11,7 @@ export function authoredAssignments(language: Language): readonly AuthoredItem[]
     kind: 'assignment',
     id,
     title: title || words.untitled,
-    detail: words.compose.itemCount(items.length),
+    detail: words.compose.itemCount(items.length) + (isCopyId(id) ? ` · ${words.copy}` : ''),
     isSaved: homework.isDraftSaved(id),
     open: () => navigate({ screen: 'assignment', parameters: { id } }),
     remove: () => homework.removeDraft(id),

@@ -24,6 +24,7 @@ const PREFIX = 'flotilla/homework/';
 export const DEFAULT_ID = 'draft';
 /** The ids of copies from conflicts, and of the assignments that an earlier release set aside, start with this. */
 const COPY_ID = 'previous-draft';
+export const isCopyId = (id: string): boolean => id.startsWith(`${COPY_ID}/`);
 const OWN_PREFIX = `${PREFIX}assignment/`;
 const draftKey = (id: string): string => (id === DEFAULT_ID || id.startsWith(COPY_ID) ? PREFIX : OWN_PREFIX) + id;
 const takenKey = (fingerprint: string): string => `${PREFIX}taken/${fingerprint}`;

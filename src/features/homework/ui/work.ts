@@ -6,7 +6,7 @@ import { type Scenario, toCompact } from '#scenario';
 import { carryResult, emptyResult, hasAddedPremise, type Result, studentKey, type Versions, type Worksheet } from '../core/index.ts';
 import { homework } from './stored-homework.ts';
 
-/** The student who works in this tab, as a result without answers, by the fingerprint of the assignment. Null: nobody has begun. */
+/** The student who works in this tab, as a result without answers, by the fingerprint of the assignment. Null: the form asks for another student. */
 const useStudents = create<Readonly<Record<string, Result | null>>>(() => ({}));
 
 export function useWork({ fingerprint }: Worksheet): Result | undefined {
@@ -15,12 +15,13 @@ export function useWork({ fingerprint }: Worksheet): Result | undefined {
   return student ? (homework.result(student) ?? student) : undefined;
 }
 
+/** Continues the stored work, unless this tab has chosen a student. Such work can arrive later, from a backup. */
 export function resumeWork(sheet: Worksheet, versions: Versions): void {
   if (useStudents.getState()[sheet.fingerprint] !== undefined) return;
   const last =
     homework.lastResult(sheet.fingerprint) ??
     homework.lastResult(homework.results().findLast((result) => carryResult(sheet, result, versions))?.assignment ?? '');
-  useStudents.setState({ [sheet.fingerprint]: last === undefined ? null : emptyResult(sheet, last.student, last.name) });
+  if (last !== undefined) useStudents.setState({ [sheet.fingerprint]: emptyResult(sheet, last.student, last.name) });
 }
 
 const answeredKeys = ({ answers, solutions }: Result): readonly string[] => Object.keys({ ...answers, ...solutions });

@@ -1,4 +1,5 @@
 /** In the lesson editor, leads back to the lecture that is being edited, and says so if that lecture lacks the latest text. */
+
 import type { ReactNode } from 'react';
 import { useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
@@ -6,11 +7,12 @@ import { useWords } from '#ui/feature-text.ts';
 import { Alert, Crumbs } from '#ui/kit/pages.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { editedPart } from './edited-part.ts';
+import { LectureNotSaved } from './not-saved.tsx';
 
 export function BackToPart({ source }: { readonly source: string }): ReactNode {
   const { create, present } = useWords(CREATE_WORDS);
   const { lecture: words } = create;
-  const store = useWorkStore();
+  useWorkStore();
   const { parameters } = useRoute();
   if (parameters.for === undefined) return null;
   const edited = editedPart(parameters);
@@ -21,7 +23,7 @@ export function BackToPart({ source }: { readonly source: string }): ReactNode {
     <>
       <Crumbs parents={[{ title: lecture.title || words.untitled, to }]}>{present.part(index + 1, lecture.parts.length)}</Crumbs>
       {part.source !== source && <Alert>{words.partBehind}</Alert>}
-      {!store.isSaved(key) && <Alert>{words.notSaved}</Alert>}
+      <LectureNotSaved workKey={key} />
     </>
   );
 }
