@@ -4,8 +4,7 @@
  */
 import type { ConfState, MessageType, NodeId } from '#raft';
 import type { ClusterSetup, Frame, LinkView, NodeView } from '#sim';
-import { hasMajority, nodeOf } from '#sim';
-import { Channels, isHealthy, isRunning, isStalled } from './channels.ts';
+import { Channels, hasMajority, isHealthy, isRunning, isStalled, nodeOf } from '#sim';
 import { isVoter } from './reach.ts';
 
 const REPLICATION: readonly MessageType[] = ['MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp', 'MsgSnap'];

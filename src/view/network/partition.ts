@@ -1,8 +1,7 @@
 /** Partitions as people see them: groups of nodes that cannot hear each other, and what each can do. */
 import type { ConfState, NodeId } from '#raft';
 import type { ClusterSetup, Frame, LinkView } from '#sim';
-import { DEFAULT_SETUP, lastIdOf, lastIndexOf, nodeOf } from '#sim';
-import { isRunning } from './channels.ts';
+import { DEFAULT_SETUP, isRunning, lastIdOf, lastIndexOf, nodeOf } from '#sim';
 import type { Obstacle } from './forecast.ts';
 import { obstacleOf } from './forecast.ts';
 import type { Quorum } from './reach.ts';

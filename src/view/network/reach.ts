@@ -1,8 +1,7 @@
 /** Which nodes can exchange messages, and which of them reach a quorum. This describes the present; forecast.ts says what follows. */
 import type { ConfState, NodeId } from '#raft';
 import type { Frame, LinkView, NodeView } from '#sim';
-import { decides, halvesOf, nodeOf } from '#sim';
-import { isBlocked, isRunning, linkBetween } from './channels.ts';
+import { decides, halvesOf, isBlocked, isRunning, linkBetween, nodeOf } from '#sim';
 
 /** Voters that count, of all, in a configuration; `outgoing` while two configurations decide together. */
 export interface Quorum {

@@ -1,7 +1,6 @@
 /** Whether a leader is certain to stay leader as long as no further command is given. */
 import type { ClusterSetup, Flight, Frame, NodeView } from '#sim';
-import { hasMajority, nodeOf, tickOf } from '#sim';
-import { Channels, isHealthy } from './channels.ts';
+import { Channels, hasMajority, isHealthy, nodeOf, tickOf } from '#sim';
 import { isVoter } from './reach.ts';
 
 /** `neighbours`: the running nodes that are connected to the leader, directly or through others, including itself. */

@@ -5,14 +5,16 @@ import {
   entryAt,
   type Frame,
   type FrameNumber,
+  isBlocked,
+  isRunning,
   lastAtMost,
   lastIndexOf,
   leaderOf,
+  linkBetween,
   type NodeView,
   paceOf,
   type VirtualTime,
 } from '#sim';
-import { isBlocked, isRunning, linkBetween } from '../network/channels.ts';
 import { isVoter } from '../network/reach.ts';
 import type { Commits } from './commits.ts';
 import { type AtNode, type AtStep, countUpTo } from './facts.ts';

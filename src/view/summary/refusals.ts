@@ -1,8 +1,7 @@
 /** Tells why a node has turned a request down. */
 import type { AnyFact } from '#node';
 import type { NodeId } from '#raft';
-import { lastIndexOf, nodeOf } from '#sim';
-import { isRunning } from '../network/channels.ts';
+import { isRunning, lastIndexOf, nodeOf } from '#sim';
 import { isVoter } from '../network/reach.ts';
 import type { RefusalReason } from './facts.ts';
 import { isLeader, type NodeChange } from './node-change.ts';

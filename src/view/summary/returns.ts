@@ -1,8 +1,17 @@
 /** Records the nodes that a restart, a resume or a repair of the network has brought back, and how each has caught up. */
 import type { EntryId, NodeId } from '#raft';
-import { type ClusterSetup, entryAt, type Frame, type FrameNumber, type LinkView, type NodeView, nodeOf } from '#sim';
+import {
+  type ClusterSetup,
+  entryAt,
+  type Frame,
+  type FrameNumber,
+  isRunning,
+  type LinkView,
+  linkBetween,
+  type NodeView,
+  nodeOf,
+} from '#sim';
 import { type LinkFault, linkFaultsOf } from '../faults/link-faults.ts';
-import { isRunning, linkBetween } from '../network/channels.ts';
 import { configurationOf, isVoter } from '../network/reach.ts';
 import type { Commits } from './commits.ts';
 import type { CatchUp, NodeReturn } from './facts.ts';

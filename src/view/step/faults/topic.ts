@@ -2,8 +2,7 @@
 
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import { nodeOf, TICK_PER_MILLE } from '#sim';
-import { linkBetween } from '../../network/channels.ts';
+import { linkBetween, nodeOf, TICK_PER_MILLE } from '#sim';
 import { groupsOf, sidesOf } from '../../network/partition.ts';
 import { type Clauses, type Context, factOf, say, withBrief } from '../context.ts';
 import { propertyLabel } from '../harm.ts';

@@ -1,7 +1,6 @@
 /** Words how far followers are or were behind, and names the cause if the frames prove one. */
 import type { NodeId } from '#raft';
-import { type Flight, type FrameNumber, nodeOf, paceOf } from '#sim';
-import { linkBetween } from '../../network/channels.ts';
+import { type Flight, type FrameNumber, linkBetween, nodeOf, paceOf } from '#sim';
 import type { NodeAccount } from '../../summary/account.ts';
 import { type Lag, roundTripOf } from '../../summary/lags.ts';
 import { commitAt, conditionsOf, lossesBetween } from '../../summary/summary.ts';

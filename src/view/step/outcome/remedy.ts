@@ -1,6 +1,5 @@
 /** The remedy of an outcome, as a sentence and as a button. */
-import type { Command, Frame } from '#sim';
-import { isRunning } from '../../network/channels.ts';
+import { type Command, type Frame, isRunning } from '#sim';
 import type { RequestFate } from '../../summary/facts.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Repair, SettledState } from './outcome.ts';

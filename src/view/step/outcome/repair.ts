@@ -1,7 +1,17 @@
 /** Finds the faults whose repair changes an outcome. */
 import type { ConfState, NodeId } from '#raft';
-import { type ClusterSetup, type Frame, hasChangeAfter, hasMajority, type NodeView, nodeOf, SENT_TYPES } from '#sim';
-import { Channels, isHealthy, isRunning } from '../../network/channels.ts';
+import {
+  Channels,
+  type ClusterSetup,
+  type Frame,
+  hasChangeAfter,
+  hasMajority,
+  isHealthy,
+  isRunning,
+  type NodeView,
+  nodeOf,
+  SENT_TYPES,
+} from '#sim';
 import { isVoter } from '../../network/reach.ts';
 import type { Repair } from './outcome.ts';
 

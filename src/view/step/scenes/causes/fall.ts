@@ -1,7 +1,6 @@
 /** Finds why a leader has lost its place, without words: it has stopped itself, or a follower has timed out. */
 import type { NodeId, Term } from '#raft';
-import { type Frame, type FrameNumber, type NodeView, nodeIn, nodeOf } from '#sim';
-import { isRunning } from '../../../network/channels.ts';
+import { type Frame, type FrameNumber, isRunning, type NodeView, nodeIn, nodeOf } from '#sim';
 import type { AtNode, Leadership } from '../../../summary/facts.ts';
 import type { NarratedRun } from '../../run.ts';
 import { isCutOffFromMajority } from '../reasons/absent-voters.ts';

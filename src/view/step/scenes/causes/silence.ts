@@ -8,8 +8,10 @@ import {
   type Flight,
   type Frame,
   type FrameNumber,
+  isRunning,
   type LinkView,
   type LossReason,
+  linkBetween,
   type MessageId,
   type NodeView,
   nodeOf,
@@ -19,7 +21,6 @@ import {
   type VirtualTime,
 } from '#sim';
 import { type LinkFault, linkFaultsOf } from '../../../faults/link-faults.ts';
-import { isRunning, linkBetween } from '../../../network/channels.ts';
 import { isVoter } from '../../../network/reach.ts';
 import type { AtNode, Leadership } from '../../../summary/facts.ts';
 import type { NarratedRun } from '../../run.ts';

@@ -1,7 +1,6 @@
 /** The reasons of scenes whose subject is a read. */
-import { decides, type Frame, type NodeView } from '#sim';
+import { decides, type Frame, isRunning, type NodeView } from '#sim';
 import { onOneLine } from '../../../log/cell-text.ts';
-import { isRunning } from '../../../network/channels.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
 import { summarize } from '../../../summary/summary.ts';
 import { acknowledgersOf } from '../../outcome/leaders.ts';
