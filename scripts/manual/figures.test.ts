@@ -26,13 +26,13 @@ const CAUGHT = BREAK_IDS.length - Object.keys(UNKILLED).length;
 
 const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'README.md': [
-    `Node ${OLDEST_NODE}+`,
+    `Node ${OLDEST_NODE} or newer`,
     `${LIMITS.machines} nodes, ${LIMITS.regions} regions and ${count(LIMITS.frames)} events`,
     `${CAUGHT} of ${BREAK_IDS.length} deliberately broken rules`,
   ],
   'docs/cli.md': [`${OLDEST_NODE} or newer`],
-  'docs/contributing.md': [`(from ${OLDEST_NODE})`, `a folder ${constant('scripts/checks/fence.ts', 'MOST_FILES')} source files`],
-  'docs/troubleshooting.md': [`(from ${OLDEST_NODE})`],
+  'docs/contributing.md': [`${OLDEST_NODE} or newer`, `a folder ${constant('scripts/checks/fence.ts', 'MOST_FILES')} source files`],
+  'docs/troubleshooting.md': [`${OLDEST_NODE} or newer`],
   'docs/performance.md': [`budget: ${budget('script')}`, `budget: ${budget('worker')}`],
   'docs/verification.md': [
     `${BREAK_IDS.length} variants each break one rule. Tests keep a violating run for ${CAUGHT}`,
