@@ -120,3 +120,10 @@ test('a choice for one student’s file does not pass to a classmate’s that ar
   const assigned = { [resultKey(grade(IDS, [ANN, cy]).book.results[1])]: '1002' };
   expect(grade(IDS, [ANN, cy, bo], { assigned }).rows).toEqual({ 1001: 'ann.json', 1002: 'cy.json' });
 });
+
+test('nicknames that outnumber the absent students are a habit, and need no decision', () => {
+  const list = `${NAMES}\n1004,Di Roe\n1005,Ed Fox\n1006,Flo Gill`;
+  const named = [ANN, ['e.json', '1005', 'Ed Fox'], ['f.json', '1006', 'Flo Gill']];
+  const { rows } = grade(list, [...named, ['c.json', '1002', 'Sunny'], ['d.json', '1004', 'Ace']]);
+  expect(Object.keys(rows)).toEqual(['1001', '1002', '1004', '1005', '1006']);
+});
