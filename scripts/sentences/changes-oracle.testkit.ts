@@ -41,11 +41,12 @@ export function lacks(run, id, step = run.to) {
     .length;
 }
 
-/** True if the node is a running member whose links to the running leader are open. */
+/** True if the node is a running follower whose links to the running leader are open. */
 function isInTouch(run, frame, id) {
   const leader = frame.nodes.filter(leads).sort((a, b) => b.term - a.term)[0];
   const node = frame.nodes[id - 1];
-  if (leader === undefined || node === undefined || !runs(leader) || !runs(node) || !membersOf(leader).includes(id)) return false;
+  if (leader === undefined || node === undefined || node === leader || !runs(leader) || !runs(node) || !membersOf(leader).includes(id))
+    return false;
   return !isClosed(linkAt(run, frame, leader.id, id)) && !isClosed(linkAt(run, frame, id, leader.id));
 }
 
@@ -153,7 +154,7 @@ export function changesIn(run, margin) {
 }
 
 /** Names the clear differences between the results of two runs. Between branches, the commands' own effects count too. */
-export function differencesOf(sides, isBranch) {
+export function differencesOf(sides, isBranch, omitsCommand = false) {
   const isFar = (amountOf, chance) => {
     const [small, large] = sides.map(amountOf).sort((a, b) => a - b);
     return large - small > Math.max(chance, large / 2);
@@ -161,7 +162,9 @@ export function differencesOf(sides, isBranch) {
   const differs = (read) => `${read(sides[0])}` !== `${read(sides[1])}`;
   const timeout = Math.max(...sides.map(longestTimeout));
   const commandsOf = (run, type) => run.commands.filter(({ command }) => command.type === type).length;
-  const shared = sides[0].last.nodes.map(({ id }) => id).filter((id) => sides.every((run) => isInTouch(run, run.last, id)));
+  // Under the same commands, another winner explains why another follower is behind.
+  const isChance = !isBranch && !omitsCommand && differs((run) => run.leaders.map(({ node }) => node));
+  const shared = sides[0].last.nodes.map(({ id }) => id).filter((id) => !isChance && sides.every((run) => isInTouch(run, run.last, id)));
   const isBehind = (run, id) => lagsOf(run, id, 3).some(({ isOpen, length }) => isOpen && length > timeout);
   const writesOf = (run) =>
     run.requests.filter((each) => each.kind.type === 'write' && run.commitsOf(each).length > 0).map(({ name }) => name);

@@ -30,7 +30,8 @@ function problemsOfScene({ evidence, headline, furtherNews = '', caption, lines,
 
 test('every important change of a scene is told, every plain sentence is true, and a quiet scene gains none', () => {
   const kinds = new Set();
-  const problems = seeds(36).flatMap((seed) =>
+  // Few scenes end during a lag, as one of each of the last two runs does.
+  const problems = [...seeds(36), 68, 89].flatMap((seed) =>
     scenesOf(seed).flatMap((scene) => {
       for (const { kind } of scene.changes) kinds.add(kind);
       return problemsOfScene(scene).map((problem) => `${scene.name}: ${problem}`);
@@ -68,10 +69,13 @@ test('no comparison calls an important difference a detail, and its plain senten
 
 test('runs that differ only in jitter get no plain contrast, unless their results really differ', async () => {
   const invented = [];
-  for (const seed of seeds(12)) {
+  // In the last two runs another node wins, so a faulty link is the leader's in only one of them.
+  for (const seed of [...seeds(12), 1_040, 1_119]) {
     const { name, contrast, sides } = await comparisonOf(seed, 'jitter 3ms');
     const plain = contrast?.sentences.flatMap(({ text }) => plainSentencesIn(text).filter((sentence) => !/won term/.test(sentence))) ?? [];
-    if (plain.length > 0 && differencesOf(sides, false).length === 0) invented.push(`${name}: ${plain.join(' ')}`);
+    // Other timing makes a lossy link lose other messages, which is more than timing.
+    const isLossy = sides.some(({ losses }) => losses.some(({ lostBy }) => lostBy === 'chance'));
+    if (plain.length > 0 && !isLossy && differencesOf(sides, false).length === 0) invented.push(`${name}: ${plain.join(' ')}`);
   }
   expect(invented).toEqual([]);
 }, 1_800_000);

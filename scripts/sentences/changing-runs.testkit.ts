@@ -149,5 +149,10 @@ export async function comparisonOf(seed, change = CHANGES[seed % CHANGES.length]
   const delay = played.alignment.delayAt(1, played.frames[1]) ?? 0;
   const end = Math.max(sides[0].last.time, sides[1].last.time - delay);
   for (const [side, evidence] of sides.entries()) evidence.end = end + side * delay;
-  return { name: `seed ${seed} versus ${change}`, ...outcome, sides, seen: () => differencesOf(sides, isBranch) };
+  return {
+    name: `seed ${seed} versus ${change}`,
+    ...outcome,
+    sides,
+    seen: () => differencesOf(sides, isBranch, change.startsWith('without')),
+  };
 }

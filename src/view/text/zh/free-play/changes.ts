@@ -26,7 +26,7 @@ export const CHANGES_ZH: Words<typeof CHANGES_EN> = {
     also: '此外',
     service: '多数派',
     'no-majority': '中断',
-    'no-leader': '无领导者',
+    'no-leader': '无法提交',
     members: '成员',
     overwrites: '覆盖',
     behind: '当前落后',
