@@ -109,7 +109,7 @@ test('a one-way line cuts only from its left, and Escape ends drawing', async ({
   await page.keyboard.press('x');
   await cluster.button('One way').click();
   await stroke(page, await lineDown(cluster));
-  await expect(told(page)).toContainText('Links are cut: 1 → 4, 1 → 5, 2 → 4, 2 → 5, 3 → 4, 3 → 5.');
+  await expect(told(page)).toContainText('Only the links 1 → 4, 1 → 5, 2 → 4, 2 → 5, 3 → 4 and 3 → 5 are cut.');
   await page.keyboard.press('x');
   await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
@@ -168,17 +168,13 @@ test('every shape is in the Partition menu, and the sentence says what comes of 
     ['Isolate the leader', new RegExp(`Network partition: \\{${leader}\\} and`), /Only nodes/],
     ['Leader in the minority', /Network partition: \{\d, \d\} and/, /Only nodes \d, \d and \d can reach a majority/],
     ['Leader in the majority', /Network partition: \{\d, \d, \d\} and/, new RegExp(`Only nodes .*${leader}.* can reach a majority`)],
-    ['Leader can send but not receive', new RegExp(`Links are cut: (\\d → ${leader}(, )?){4}`), /Only nodes/],
+    ['Leader can send but not receive', new RegExp(`Node ${leader} can send but not receive`), /Only nodes/],
     [
       'Bridge: one node on both sides',
       /Network partition: \{\d, \d, \d\} and \{\d, \d, \d\}/,
       /The cluster is still connected; every node/,
     ],
-    [
-      'Ring: only neighbours are linked',
-      /Links are cut: (\d ⇄ \d(, )?){5}/,
-      /The cluster is still connected; every node can reach a majority/,
-    ],
+    ['Ring: only neighbours are linked', /The links form a ring/, /The cluster is still connected; every node can reach a majority/],
   ] as const;
   for (const [name, what, so] of shapes) {
     await cluster.partition(name);

@@ -5,6 +5,7 @@
 import { decodeRequest } from '#node';
 import { entriesOf, lastIndexOf } from '#sim';
 import { numbersIn } from './patterns.testkit.ts';
+import { isShapeTrue, SHAPE } from './shape-checks.testkit.ts';
 
 const NODE = String.raw`node (\d+)`;
 const NODES = String.raw`(nodes? [\d, and]*\d|\d+ nodes)`;
@@ -237,10 +238,7 @@ const FAULTS = [
       return sides.every((side) => sides.flat().every((to) => side.includes(to) || side.every((from) => at.isCut(from, to))));
     },
   ],
-  [
-    'some links are cut( in one direction)?',
-    (at, isOneWay) => at.frame.links.some(({ from, to, cut }) => cut && !(isOneWay && at.isCut(to, from))),
-  ],
+  [SHAPE, isShapeTrue],
   [
     'more links are cut: (.*)',
     (at, links) =>

@@ -42,7 +42,7 @@ test('while the leader works, the headline of failed elections names the node th
 
 test('a leader that can still send is not called partitioned', () => {
   const [cut] = momentsOf('deaf-leader').filter(({ type }) => type === 'partition');
-  expect(cut.told(EN)).toBe('Some links are cut in one direction');
+  expect(cut.told(EN)).toBe('Node 1 can send but not receive');
 });
 
 test('long options do not push a command out of its headline', () => {

@@ -77,6 +77,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   word: WORDS,
   write: ['x=7', undefined],
   cut: [WAYS, []],
+  linkNames: [['1 ⇄ 2'], ['1 ⇄ 2', '3 → 4']],
   durable: BOTH,
   entryId: [LAST, LAST],
   expected: BOTH,

@@ -4,6 +4,7 @@ import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { linkBetween, nodeOf, TICK_PER_MILLE } from '#sim';
 import { groupsOf, sidesOf } from '../../network/partition.ts';
+import { shapeText } from '../../network/shape.ts';
 import { type Clauses, type Context, factOf, say, withBrief } from '../context.ts';
 import { propertyLabel } from '../harm.ts';
 import { type Mark, note, tag } from '../mark.ts';
@@ -68,18 +69,15 @@ function cutsSummary({ run, parts, first, last, headline, text }: StepGroup): st
   const hasNewSides = sides.length > 1 && sides.join(' ') !== sidesOf(nodes.length, earlier).join(' ');
   if (hasNewSides && nodes.length > MAX_LISTED_NODES) return headline.sides(sides.length);
   if (parts.length === 1 && last.command?.type !== 'topology') return undefined;
-  if (hasNewSides) return text.events.partition(sides);
   const cuts = links.filter(({ cut }) => cut);
   if (cuts.length === 0) return text.events.healAll();
-  if (last.type === 'heal') return headline.someHealed;
-  if (sides.length > 1) {
+  // Beside a partition that stays, the news is what has changed within its sides.
+  if (sides.length > 1 && !hasNewSides) {
+    if (last.type === 'heal') return headline.someHealed;
     const added = cuts.filter(({ from, to }) => !linkBetween(earlier, from, to)?.cut);
-    return added.length > 0 && added.length <= MAX_LISTED_CUTS
-      ? text.events.moreCuts(added.map(({ from, to }) => [from, to]))
-      : headline.cuts(false);
+    if (added.length > 0 && added.length <= MAX_LISTED_CUTS) return text.events.moreCuts(added.map(({ from, to }) => [from, to]));
   }
-  const isOneWay = cuts.every(({ from, to }) => !cuts.some((other) => other.from === to && other.to === from));
-  return headline.cuts(isOneWay);
+  return shapeText(text, { nodes, links }) ?? text.events.partition(sides);
 }
 
 function restartMarks({ event }: MarkContext): readonly Mark[] {

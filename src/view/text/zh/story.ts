@@ -65,7 +65,6 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     keepsCampaigning: (ids, leader) => `${nodes(ids)}不断竞选，但${ref.node(leader)} 仍是领导者`,
     win: (node, term) => `${ref.node(node)} 当选任期 ${term} 的领导者`,
     restart: (ids) => `${nodes(ids)}从磁盘重启`,
-    cuts: (isOneWay) => (isOneWay ? '部分链路单向断开' : '部分链路断开'),
     sides: (count) => `网络被分成 ${count} 个分区`,
     lyingDisk: (node) => `${ref.node(node)} 的 fsync 不再真正写入`,
     clock: (node, isSlow) => `${ref.node(node)} 的时钟变${isSlow ? '慢' : '快'}`,
