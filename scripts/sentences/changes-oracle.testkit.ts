@@ -168,6 +168,7 @@ export function differencesOf(sides, isBranch, omitsCommand = false) {
   const isBehind = (run, id) => lagsOf(run, id, 3).some(({ isOpen, length }) => isOpen && length > timeout);
   const writesOf = (run) =>
     run.requests.filter((each) => each.kind.type === 'write' && run.commitsOf(each).length > 0).map(({ name }) => name);
+  const size = Math.min(...sides.map(({ last }) => last.nodes.length));
   const kinds = {
     steady: (isBranch || !differs((run) => commandsOf(run, 'write-every'))) && isFar(({ last }) => last.steady?.acknowledged ?? 0, 12),
     service: differs((run) => serverAt(run, run.last) !== undefined),
@@ -176,6 +177,7 @@ export function differencesOf(sides, isBranch, omitsCommand = false) {
     overwrite: differs((run) => overwritesOf(run).length > 0),
     snapshot: shared.some((id) => differs((run) => installersOf(run).includes(id))),
     lag: shared.some((id) => sides.some((run, side) => isBehind(run, id) && lacks(sides[1 - side], id) === 0)),
+    stop: differs(({ last }) => last.nodes.slice(0, size).map(({ health }) => health === 'stopped')),
     writes: isBranch && differs((run) => writesOf(run).sort()),
     status: isBranch && differs(({ last }) => last.nodes.flatMap((node) => (runs(node) ? [] : node.id))),
   };
