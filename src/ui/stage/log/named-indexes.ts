@@ -1,6 +1,7 @@
 /** The log indexes that a step is about. They are drawn whole and kept in sight. */
 import { useContext, useMemo } from 'react';
 import type { Index } from '#raft';
+import type { ShownLogs } from '#view/log';
 import { type Mark, marksOf, type Step } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
@@ -8,26 +9,36 @@ import { SideContext } from '../../state/comparison.ts';
 import { useFocus } from '../../state/stage-scene.ts';
 import { useHeadlineStep } from '../../state/step.ts';
 
+/** Both lists have the most important index first. */
+interface NamedIndexes {
+  /** Those of both runs of a comparison. */
+  readonly all: readonly Index[];
+  /** Those of the grid's own run. */
+  readonly own: readonly Index[];
+}
+
 /**
- * Returns the indexes, the most important first. Playback shows no reason, so only its headline and the marks count then. `steps` are those of
- * `useComparedSteps`; at the harm of a comparison and in a rule's scene, only its subjects count.
+ * Playback shows no reason, so only its headline and the marks count then. `steps` are those of `useComparedSteps`, and include `step`.
+ * At the harm of a comparison and in a rule's scene, only its subjects count.
  */
 export function useNamedIndexes(
-  steps: readonly Step[],
+  { step, steps }: Pick<ShownLogs, 'step' | 'steps'>,
   marks: readonly Mark[],
   playing: boolean,
   ofHeadline: readonly Index[],
-): readonly Index[] {
+): NamedIndexes {
   const text = useText();
   const named = useFocus()?.namedIndexes;
   const [first, second] = steps;
   const inSentences = useMemo(
-    () => [first, second].flatMap((step) => (step === undefined || playing ? [] : indexesInSentences(step, text))),
+    () => [first, second].map((each) => (each === undefined || playing ? [] : indexesInSentences(each, text))),
     [first, second, text, playing],
   );
-  if (named !== undefined) return named;
-  const marked = steps.flatMap((step) => markedIndexes(step, steps.length === 1 ? marks : step.marks));
-  return [...new Set([...ofHeadline, ...marked, ...inSentences])].filter((index) => index > 0);
+  if (named !== undefined) return { all: named, own: named.filter((index) => index <= step.history.highestIndex) };
+  const marked = steps.map((each) => markedIndexes(each, steps.length === 1 ? marks : each.marks));
+  const distinct = (indexes: readonly Index[]): readonly Index[] => [...new Set([...ofHeadline, ...indexes])].filter((index) => index > 0);
+  const side = steps.indexOf(step);
+  return { all: distinct([...marked, ...inSentences].flat()), own: distinct([marked, inSentences].flatMap((lists) => lists[side] ?? [])) };
 }
 
 /** Returns the indexes that playback's headline is about. They stay the same for as long as the headline, so the logs stand still. */

@@ -1,4 +1,4 @@
-/** Keeps the log grid scrolled to the step's subject, or else to the end of the logs, until the user scrolls away. */
+/** Keeps the log grid scrolled to the step's subject, or else to the newest entry, until the user scrolls away. */
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { INDEX_ROW, type LogGeometry } from '#view/log';
 import type { BoxSize } from './use-geometry.ts';
