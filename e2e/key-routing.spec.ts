@@ -20,8 +20,8 @@ for (const [screen, link] of Object.entries(SCREENS)) {
     const cluster = await open(page, link);
     await page.keyboard.press('1');
     await cluster.button(/^Details: /).click();
-    await cluster.partition('Draw a partition');
-    const hint = page.getByRole('status').filter({ hasText: 'Draw a loop around nodes' });
+    await cluster.partition('Draw a partition or cut links');
+    const hint = page.getByRole('status').filter({ hasText: 'draw a loop around nodes' });
     await expect(hint).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');
     await expect(hint).toHaveCount(0);

@@ -84,8 +84,8 @@ test('three lassos make three bands, whose headings say what each side can do', 
 test('a line across the stage cuts what it crosses, in one act that undo takes back and a link brings along', async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.partition('Draw a partition');
-  await expect(page.getByText('Draw a loop around nodes to isolate them, or a line across links to cut them.')).toBeVisible();
+  await cluster.partition('Draw a partition or cut links');
+  await expect(page.getByText('Click links to cut or restore them, or draw a loop around nodes.')).toBeVisible();
   await stroke(page, await lineDown(cluster));
   await cluster.settled();
   await expect(told(page)).toContainText('Network partition: {1, 2, 3} and {4, 5}.');
@@ -111,9 +111,31 @@ test('a one-way line cuts only from its left, and Escape ends drawing', async ({
   await stroke(page, await lineDown(cluster));
   await expect(told(page)).toContainText('Only the links 1 → 4, 1 → 5, 2 → 4, 2 → 5, 3 → 4 and 3 → 5 are cut.');
   await page.keyboard.press('x');
-  await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'true');
+  await expect(cluster.button('Done')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(cluster.button('Partition')).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('with the tool in hand, each click cuts one link, while time and the nodes stand still', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=58', 'learn');
+  const places = () => Promise.all([1, 2, 3, 4, 5].map((id) => middle(cluster, id)));
+  const before = await places();
+  await cluster.partition('Draw a partition or cut links');
+  // The first four clicks cut node 2 off, and the fifth connects it to the hub again.
+  const clicks = ['1-2', '2-3', '2-4', '2-5', '1-2', '3-4', '3-5', '4-5'];
+  for (const [done, ends] of clicks.entries()) {
+    const [a, b] = ends.split('-').map((id) => before[Number(id) - 1]);
+    await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
+    await expect.poll(() => cluster.frame()).toBe(59 + done);
+    await expect(page.locator('[data-mark="wall"]')).toHaveCount(0);
+  }
+  expect(await places()).toEqual(before);
+  await cluster.button('Done').click();
+  await expect(page.locator('svg[aria-description]')).toHaveAccessibleDescription('Only node 1 reaches the others');
+  await expect(page.locator('[data-shape="true"] [data-works="true"]')).toHaveCount(4);
+  await page.keyboard.press('Control+z');
+  await expect(page.locator('[data-shape="true"] [data-works="true"]')).toHaveCount(5);
 });
 
 test('the table of groups parts the nodes by keyboard alone, in one act', async ({ page }) => {
@@ -174,6 +196,8 @@ test('every shape is in the Partition menu, and the sentence says what comes of 
       /Network partition: \{\d, \d, \d\} and \{\d, \d, \d\}/,
       /The cluster is still connected; every node/,
     ],
+    ['Hub: only one node reaches the others', /Only node \d reaches the others/, /only node \d can reach a majority/],
+    ['Chain: each node reaches the next', /The links form a chain: 1 ⇄ 2 ⇄ 3 ⇄ 4 ⇄ 5/, /only nodes 2, 3 and 4 can reach a majority/],
     ['Ring: only neighbours are linked', /The links form a ring/, /The cluster is still connected; every node can reach a majority/],
   ] as const;
   for (const [name, what, so] of shapes) {
@@ -259,6 +283,10 @@ test('a node’s menu opens by the right button and by Shift+F10, and does what 
   await expect(told(page)).toContainText(new RegExp(`Network partition: \\{${other}\\} and`));
   await choose('Reconnect');
   await expect(told(page)).toContainText('The network heals.');
+  await choose('Make it the hub');
+  await expect(told(page)).toContainText(`Only node ${other} reaches the others.`);
+  await page.keyboard.press('Control+z');
+  await expect(page.locator('[data-cut="both"]')).toHaveCount(0);
   await choose('Crash (loses volatile state)');
   await expect(cluster.node(other)).toHaveAccessibleName(/crashed/);
   await choose('Restart');
@@ -275,7 +303,7 @@ test.describe('with a finger', () => {
     const touch = await page.context().newCDPSession(page);
     const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', spots: readonly Spot[]) =>
       touch.send('Input.dispatchTouchEvent', { type, touchPoints: spots.map(({ x, y }) => ({ x, y })) });
-    for (const name of ['More', 'Partition', 'Draw a partition']) await cluster.button(name).tap();
+    for (const name of ['More', 'Partition', 'Draw a partition or cut links']) await cluster.button(name).tap();
     const line = await lineDown(cluster);
     const [first, ...rest] = line;
     if (first === undefined) throw new Error('a line has points');

@@ -95,8 +95,8 @@ for (const viewport of PROJECTORS) {
     await expect(page.getByRole('grid')).toHaveCount(0);
     const inputs = ['2', 'k', 'ArrowRight', () => cluster.choose('client', 'Steady writes'), 'Shift+M', '3', 't'];
     expect(await movesDuring(page, inputs, /^(node|button (Write a value|Faults))/)).toEqual([]);
-    const startDrawing = () => cluster.choose('partition', 'Draw a partition');
-    expect(await movesDuring(page, [startDrawing, () => cluster.button('Partition').click()], /^node/)).toEqual([]);
+    const startDrawing = () => cluster.choose('partition', 'Draw a partition or cut links');
+    expect(await movesDuring(page, [startDrawing, () => cluster.button('Done').click()], /^node/)).toEqual([]);
     await cluster.button('Show the logs').click();
     await expect(page.getByRole('grid')).toBeVisible();
     await cluster.button('Back to the slide').click();

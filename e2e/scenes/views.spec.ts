@@ -81,8 +81,8 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     const cluster = new ClusterPage(page);
     await cluster.open('#calm-election?step=60', 'learn');
-    await cluster.partition('Draw a partition');
-    await expect(page.getByText(/^Draw a loop/)).toBeVisible();
+    await cluster.partition('Draw a partition or cut links');
+    await expect(page.getByText(/^Click links/)).toBeVisible();
     // The pointer would otherwise rest on the control that the menu covered, and show its tooltip.
     await page.mouse.move(0, 0);
     await hasNoFaults(page);

@@ -1,6 +1,6 @@
 /** The drawing tool of the stage: whether the next stroke draws wherever it begins, and whether a line cuts one way only. */
 
-import { useLayoutEffect } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import type { Session } from '#session';
 import { useSession } from '../state/context/use-session.ts';
 import { runState, sessionState } from '../state/run-state.ts';
@@ -15,6 +15,14 @@ const store = runState<DrawingTool>({ armed: false, oneWay: false });
 
 export function useDrawingTool(): DrawingTool {
   return store.useValue();
+}
+
+/** Returns the value as it was when the user took the tool, for as long as the tool is in hand. */
+export function useValueBeforeDrawing<Value>(value: Value): Value {
+  const isInHand = store.useValue(({ armed }) => armed);
+  const before = useRef(value);
+  if (!isInHand) before.current = value;
+  return before.current;
 }
 
 export function isDrawing(session: Session): boolean {

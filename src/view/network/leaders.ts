@@ -17,11 +17,18 @@ export function hasCutWithinSide({ nodes, links }: Frame): boolean {
   return links.some(({ cut, from, to }) => cut && sides.some((side) => side.includes(from) && side.includes(to)));
 }
 
-/** Empty unless a leader is stale, there are several, or a cut forms no side. Omits a leader that may or may not commit. */
-export function rivalLeaders(frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): ReadonlyMap<NodeId, Standing> {
+/**
+ * Empty unless a leader is stale, there are several, or no band's heading says what the cuts do, which is `isAmidCuts`.
+ * Omits a leader that may or may not commit.
+ */
+export function rivalLeaders(
+  frame: Frame,
+  setup: ClusterSetup = DEFAULT_SETUP,
+  isAmidCuts: boolean = hasCutWithinSide(frame),
+): ReadonlyMap<NodeId, Standing> {
   const leaders = frame.nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader');
   const stale = leaders.filter((leader) => supersedingTerm(frame, leader) !== undefined);
-  if (leaders.length < 2 && stale.length === 0 && !hasCutWithinSide(frame)) return ALONE;
+  if (leaders.length < 2 && stale.length === 0 && !isAmidCuts) return ALONE;
   const standings = new Map<NodeId, Standing>();
   for (const leader of leaders) {
     const standing = stale.includes(leader) ? 'stale' : leaderForecast(frame, setup, leader);

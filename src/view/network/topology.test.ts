@@ -8,6 +8,7 @@ import { settledRun, until } from '#testkit/sim/run';
 import { narrate } from '../step/clauses.testkit.ts';
 import { EN } from '../text/en.ts';
 import { reachOf } from './reach.ts';
+import { shapeText } from './shape.ts';
 import { type TopologyName, topologyCommand } from './topology.ts';
 
 /** An election timeout is at most twice its least. */
@@ -175,4 +176,19 @@ test('the narration of a topology names the nodes that reach a majority', () => 
     ]),
   ).toBe('The cluster is still connected, but only nodes 2, 3, 4 and 5 can reach a majority.');
   expect(told('heal', [])).toBeUndefined();
+});
+
+test('hub: the follower at the hub takes over, because only it reaches a majority', () => {
+  const { world, old, leader, applied } = outcome('hub', CAREFUL);
+  expect(shapeText(EN, world.head)).toBe(`Only node ${(old % 5) + 1} reaches the others`);
+  expect(reachOf(world.head).flatMap(({ node, canLead }) => (canLead ? node : []))).toEqual([leader]);
+  expect(applied).toHaveLength(5);
+});
+
+test('chain: each node keeps its links to the next and the previous one', () => {
+  expect(shapeText(EN, outcome('chain', CAREFUL).world.head)).toBe('The links form a chain: 1 ⇄ 2 ⇄ 3 ⇄ 4 ⇄ 5');
+});
+
+test.each(['hub', 'chain'] as const)('two nodes are too few for a %s', (name) => {
+  expect(topologyCommand(name, settledRun({ voters: 2 }, 3).world.head)).toBeUndefined();
 });

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { settledRun } from '#testkit/sim/run';
+import { cut, frameAfter } from '../network/networks.testkit.ts';
 import { groupsOf } from '../network/partition.ts';
-import { drawingCommand, drawnOn } from './drawn-line.ts';
+import { drawingCommand, drawnOn, toggleAt } from './drawn-line.ts';
 import { type Point, placeOf } from './layout.ts';
 import { ringLayout } from './ring.ts';
 
@@ -81,4 +82,27 @@ test('a loop round nobody and a line across nothing change nothing', () => {
   ];
   expect(drawingCommand(world.head, drawnOn(layout, world.head, corner, false))).toBeUndefined();
   expect(drawingCommand(world.head, drawnOn(layout, world.head, corner.slice(0, 2), false))).toBeUndefined();
+});
+
+test('a click cuts the nearest link or restores it, and with One way only the direction from the nearer node', () => {
+  const [a, b] = [placeOf(layout, 3), placeOf(layout, 4)];
+  const nearThree = { x: 0.7 * a.x + 0.3 * b.x, y: a.y + 10 };
+  expect(toggleAt(layout, frameAfter(5), nearThree, false)).toEqual(cut(3, 4));
+  expect(toggleAt(layout, frameAfter(5, cut(4, 3, false)), nearThree, false)).toEqual({ ...cut(3, 4), type: 'heal' });
+  expect(toggleAt(layout, frameAfter(5, cut(4, 3, false)), nearThree, true)).toEqual(cut(3, 4, false));
+  expect(toggleAt(layout, frameAfter(5, cut(3, 4)), nearThree, true)).toEqual({ ...cut(3, 4, false), type: 'heal' });
+});
+
+test('a click on a node, far from every link, or on a link that a wall stands for changes nothing', () => {
+  const [a, b] = [placeOf(layout, 3), placeOf(layout, 4)];
+  const divided = {
+    ...layout,
+    bands: [
+      [1, 2, 3],
+      [4, 5],
+    ].map((nodes) => ({ ...layout.bands[0], nodes })),
+  };
+  expect(toggleAt(layout, frameAfter(5), a, false)).toBeUndefined();
+  expect(toggleAt(layout, frameAfter(5), { x: 0, y: 0 }, false)).toBeUndefined();
+  expect(toggleAt(divided, frameAfter(5), { x: (a.x + b.x) / 2, y: a.y }, false)).toBeUndefined();
 });

@@ -2,24 +2,25 @@
 
 import { useEffect, useRef } from 'react';
 import { type CourseRun, formatView, type LessonStep } from '#scenario';
+import type { Scene } from '#view/step';
 import { useKeepsLogsHidden } from '../../playback/free-play/show-logs.tsx';
 import { useSession } from '../../session-context.tsx';
 import { endViewChoice } from '../../stage/follow-scenes.ts';
 import { useIsFreePlay } from '../../state/free-play.ts';
-import { type StageScene, useShowScene } from '../../state/stage-scene.ts';
+import { pointAtLogs, type StageScene, useShowScene } from '../../state/stage-scene.ts';
 
 interface ShownStep {
   /** Undefined at the end of a lesson, which keeps the view of its last step. */
   readonly step: Partial<LessonStep> | undefined;
   /** All scenes of the run. The logs show the entries that were lost since the previous one. */
-  readonly scenes: readonly { readonly frame: number }[];
+  readonly scenes: readonly Pick<Scene, 'frame' | 'points'>[];
   /** The run is on its way to the next step. */
   readonly isMoving?: boolean;
   /** The step's question can be answered on the stage. */
   readonly isAsked?: boolean | undefined;
 }
 
-type StepScene = Pick<StageScene, 'view' | 'inside' | 'subject' | 'isGuided'>;
+type StepScene = Pick<StageScene, 'view' | 'inside' | 'subject' | 'isGuided' | 'needsLogs'>;
 
 /**
  * Returns the view and the subject of a step. It also shows the step's region, and ends the user's choice of view when the lesson's changes.
@@ -48,7 +49,7 @@ export function useStepScene({ step, scenes, isMoving, isAsked }: ShownStep): St
 
   const since = scenes.findLast((scene) => scene.frame < (frame ?? 0))?.frame;
   const subject = frame === undefined ? undefined : { frame, name: '', points, since };
-  return { view, inside, subject, isGuided: true };
+  return { view, inside, subject, isGuided: true, needsLogs: pointAtLogs(scenes) };
 }
 
 /** A position in a lesson. `step` is undefined before the first step and at the end. */

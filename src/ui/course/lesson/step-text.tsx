@@ -1,4 +1,4 @@
-import type { Place, Question } from '#scenario';
+import type { LessonStep, Place, Question } from '#scenario';
 import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { Announcer } from '../../controls/notices/announcer.tsx';
@@ -6,6 +6,7 @@ import { withWholeAssignments } from '../../controls/whole-assignments.ts';
 import { useWords } from '../../feature-text.ts';
 import { openTab } from '../../tabs.ts';
 import styles from './lesson.module.css';
+import own from './step-text.module.css';
 import { verdictOf } from './verdict.ts';
 
 interface StepTextProps {
@@ -13,6 +14,8 @@ interface StepTextProps {
   readonly asked: Question | undefined;
   readonly headline: string;
   readonly note: string;
+  /** The steps for whose texts a phone reserves room. */
+  readonly reserved: readonly LessonStep[];
   /** The learner's task, or the question with its choices. */
   readonly prompt: string | undefined;
   readonly place: Place;
@@ -25,6 +28,7 @@ export function StepText({
   asked,
   headline,
   note,
+  reserved,
   prompt,
   place: { guess, step: number, hasActed },
   isHere,
@@ -35,7 +39,11 @@ export function StepText({
   const { course: words } = text;
   const { mistake, answer = '' } = asked === undefined ? {} : verdictOf(text, asked, guess);
   return (
-    <div className={styles.said}>
+    <div className={`${styles.said} ${own.text}`}>
+      {reserved.map((step, position) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the steps never change their order.
+        <div key={position} className={own.reserved} data-name={step.name} data-note={step.question ? '' : step.note} />
+      ))}
       <h2 className={styles.headline}>{withWholeAssignments(headline)}</h2>
       {asked !== undefined && asked.decision === undefined && !guess?.isRight && <p className={styles.asked}>{asked.text}</p>}
       {mistake !== undefined && (

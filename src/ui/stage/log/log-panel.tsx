@@ -18,9 +18,11 @@ interface LogsProps {
   readonly rows: RowPlan | undefined;
   /** The stage draws each node as the head of its row. */
   readonly hasHeads: boolean;
+  /** The nodes are not divided into bands. */
+  readonly isBesideOneRing: boolean;
 }
 
-export function Logs({ place, box: area, rows, hasHeads }: LogsProps): ReactNode {
+export function Logs({ place, box: area, rows, hasHeads, isBesideOneRing }: LogsProps): ReactNode {
   const role = usePartRole();
   const { screen } = useText();
   const [box, measured] = useScrollBox();
@@ -35,7 +37,7 @@ export function Logs({ place, box: area, rows, hasHeads }: LogsProps): ReactNode
         </div>
       )}
       <div ref={box} className={styles.scroll}>
-        <LogGrid place={place} size={size} box={box} plan={rows} hasHeads={hasHeads} />
+        <LogGrid place={place} size={size} box={box} plan={rows} hasHeads={hasHeads} isBesideOneRing={isBesideOneRing} />
       </div>
     </section>
   );

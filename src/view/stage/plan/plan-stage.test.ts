@@ -99,3 +99,34 @@ test('two nodes keep their left and right in a band of their own', () => {
 test.each(Object.entries(SIZES))('nine nodes in three sides fit a %s without scrolling', (_, size) => {
   expect(planStage(contentAt(size, [range(1, 3), range(4, 6), range(7, 9)])).height).toBe(size[1]);
 });
+
+const COMPARED = { ...contentAt([670, 300], [range(1, 5)]), ringShare: 40, leastLogsWidth: 460 };
+const PHONE_LESSON = contentAt([378, 290], [range(1, 5)]);
+
+test.each(Object.entries(SIZES))('on a %s, a run with a partial network has the same plan while a node is cut off', (_, size) => {
+  const whole = { ...contentAt(size, [range(1, 5)]), subject: 'both' };
+  expect(planStage({ ...whole, sides: [[1, 2, 4, 5], [3]] })).toEqual(planStage(whole));
+  expect(planStage(whole)).toMatchObject({ layout: undefined, walls: [] });
+});
+
+test('beside a partial network, the logs keep their share where the ring has room', () => {
+  const content = contentAt(SIZES.laptop, [range(1, 5)]);
+  expect(planStage({ ...content, subject: 'network' })).toEqual(planStage(content));
+});
+
+test('in a comparison, a partial network gets a ring, and the logs keep at least 160 pixels', () => {
+  expect(formOf(COMPARED)).toBe('rows');
+  const { layout, logs } = planStage({ ...COMPARED, subject: 'both' });
+  expect(layout).toBeUndefined();
+  expect(logs.right - logs.left).toBeGreaterThanOrEqual(160);
+});
+
+test('on a low stage, a partial network displaces the logs only if they have nothing to show', () => {
+  expect(planStage({ ...PHONE_LESSON, subject: 'network' })).toMatchObject({ layout: undefined, logs: undefined });
+  expect(planStage({ ...PHONE_LESSON, subject: 'both' }).logs).toBeDefined();
+});
+
+test('a rule’s story keeps its rows, and so does a stage without room for any ring', () => {
+  expect(formOf({ ...contentAt(SIZES.laptop, [range(1, 5)]), subject: 'network', prefersRows: true })).toBe('rows');
+  expect(formOf({ ...contentAt([378, 150], [range(1, 5)]), subject: 'network' })).toBe('rows');
+});

@@ -19,7 +19,7 @@ export interface NodeModel {
   readonly crashed: boolean;
   /** Where that is in doubt: whether this leader can still commit. */
   readonly standing: Standing | undefined;
-  /** Some cuts form no side, so no band's heading says who can commit. */
+  /** Some cuts have no wall, so no band's heading says who can commit. */
   readonly isAmidCuts?: boolean;
   readonly majority: Majority | undefined;
   readonly news: NodeNews;

@@ -1,0 +1,10 @@
+import type { NodeId } from '#raft';
+import { useValueBeforeDrawing } from '../../actions/drawing-tool.ts';
+import { useSides } from '../../state/sides.ts';
+
+/** Returns the sides that the stage sets apart. One ring stays whole while the user clicks its links, so that none moves from under the pointer. */
+export function useDrawnSides(): readonly (readonly NodeId[])[] {
+  const sides = useSides();
+  const before = useValueBeforeDrawing(sides);
+  return before.length === 1 && before.flat().length === sides.flat().length ? before : sides;
+}
