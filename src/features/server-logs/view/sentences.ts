@@ -202,7 +202,8 @@ function plainEventText(text: IncidentText, event: ReportedEvent): string {
   const { event: words } = text.serverLogs;
   switch (event.type) {
     case 'elected':
-      return words.elected(event.member, event.term, memberNames(text, event.votes));
+      // The winner's own vote is always listed. Alone, it would suggest that no other member voted, which the logs do not show.
+      return words.elected(event.member, event.term, event.votes.length > 1 ? memberNames(text, event.votes) : '');
     case 'no-leader':
       return event.lasted !== undefined && event.lasted < AT_ONCE
         ? words.replaced(event.member)

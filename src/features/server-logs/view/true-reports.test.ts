@@ -140,3 +140,18 @@ describe('a separate log of the kernel', () => {
     expect(wordsOf(reportOn({ ...LEADER_KILLED, 'kern.log': [kill('java')] }))).toBe(wordsOf(reportOn(LEADER_KILLED)));
   });
 });
+
+test('an election names its voters only if the logs show a vote besides the winner’s own', () => {
+  const electionIn = (...lines) => {
+    const { events } = reportOn({ 'm1.log': [...lines, zap(2, `${A} became leader at term 4`)] });
+    return eventText(
+      en,
+      events.find(({ type }) => type === 'elected'),
+      clock,
+    );
+  };
+  expect(electionIn()).toBe('m1 became leader in term 4.');
+  expect(electionIn(zap(1.9, `${A} received MsgVoteResp from ${B} at term 4`))).toBe(
+    `m1 became leader in term 4, with votes from ${B} and m1.`,
+  );
+});
