@@ -135,7 +135,7 @@ test('the longest narration is whole in a run with notes', async ({ page }) => {
   expect(hidden).toBe(0);
 });
 
-test('the picture of a run without notes keeps two thirds of the screen, with the commands, Undo and the remedy in sight', async ({
+test('the picture of a run without notes has two thirds of the screen until a long scene, with Undo and the remedy in sight', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -143,7 +143,7 @@ test('the picture of a run without notes keeps two thirds of the screen, with th
   await cluster.open(await momentOf(clusterOf(5), ({ nodes }) => nodes.every(({ commit }) => commit > 0)), 'learn');
   const narration = page.getByRole('region', { name: 'What just happened' });
   const picture = page.locator('[data-part="picture"]');
-  const place = await picture.boundingBox();
+  let place = await picture.boundingBox();
   expect(place.height).toBeGreaterThanOrEqual((664 * 2) / 3);
   const expectInSight = async (...parts: readonly Locator[]) => {
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
@@ -161,6 +161,9 @@ test('the picture of a run without notes keeps two thirds of the screen, with th
   await cluster.button('Write a value').tap();
   await cluster.inTimeMenu('Skip to the outcome');
   await expect(narration.getByRole('heading')).toHaveText(/has taken over/);
+  // The scene needs six lines. The picture gives up the two that the caption lacks, and then stays in place again.
+  expect(await narration.locator('[data-whole]').evaluate((text) => text.scrollHeight - text.clientHeight)).toBe(0);
+  place = { ...place, y: place.y + 36, height: place.height - 36 };
   await expectInSight(cluster.button('Undo'), narration.getByRole('button', { name: 'Heal' }));
   const lines = page.locator('[data-part="outcome"]');
   await expect(lines).toHaveCount(0);

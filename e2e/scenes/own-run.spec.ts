@@ -5,6 +5,9 @@ import { dialogs, scenarioNamed, transport } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const PLAYED = { timeout: 60_000 };
+/** Its last scene has a headline and four sentences. */
+const LONG_SCENE =
+  '#v1/tZLBasMwDIZfxehsxpIm0Pq2tdsTDHYIObipmpg6VrDVjlLy7lMztp5KB-tuQtb__T-STxDAQPmg3jpUFPxRNRQCNowbFWiDqrNJWZXYelSeWtCQwGQaGjAnYNfs0rt1_Epx5dIODMc9arC-pei464U92AGjyFp3QPGqTuDtGr28PEkXA0eHaeozRhFkY62_Sw0HYgTzKH7U946nckMfAtpan3DUF9zzFZz-M3n5b-TVfVfwct-g9SinFFBVngHHAadzRnbsKJxPGmk_nJ2qWa2rTOe60GUtqmw-XxSLqfcjbPYskm0k8c4lBIEpNKyJu69fM94cL385XlwZn-XFRdCh9Tfy1OMn?step=455';
 const listOf = (page) => page.getByRole('navigation', { name: 'Scenes' });
 const headlineOf = (page) => transport(page).narration.getByRole('heading');
 
@@ -70,6 +73,21 @@ test('on a phone, a long reason takes the line of the user’s own commands, and
   const hiddenHeight = await narration.locator('[data-whole]').evaluate((text) => text.scrollHeight - text.clientHeight);
   expect(hiddenHeight).toBe(0);
   expect(await stage.boundingBox()).toEqual(place);
+});
+
+test('on a phone, the caption grows for a long scene, and keeps that room while the user steps', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open(LONG_SCENE, 'learn');
+  const text = transport(page).narration.locator('[data-whole]');
+  await expect(text).toContainText('In between');
+  await expect.poll(() => text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+  const caption = page.locator('[data-part="head"]');
+  const [place, words] = [await caption.boundingBox(), await text.boundingBox()];
+  expect(words.y + words.height).toBeLessThanOrEqual(place.y + place.height);
+  await page.keyboard.press('Home');
+  await expect(text).not.toContainText('In between');
+  expect(await caption.boundingBox()).toEqual(place);
 });
 
 test('a built-in scenario lists its scenes, and its table covers the whole run', async ({ page }) => {

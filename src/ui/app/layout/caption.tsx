@@ -1,6 +1,6 @@
 /** The text above the picture: the open lesson, or the narration of the run. */
 
-import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type CSSProperties, type ReactNode, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { FoldedStrip } from '../../playback/narration/folded-strip.tsx';
@@ -21,6 +21,9 @@ import styles from './caption.module.css';
 
 const Lesson = lazy(async () => (await import('../../course/lesson/lesson.tsx')).Lesson);
 
+/** With this many more lines, a phone that is 320 px wide shows a scene of 320 letters. A longer scene needs "Why?". */
+const MAX_ADDED_LINES = 8;
+
 interface CaptionProps {
   /** Adds each event's further effects, and the next event. */
   readonly isDetailed: boolean;
@@ -34,7 +37,8 @@ interface CaptionProps {
 
 /**
  * The height depends on the layout (`--sentence`) and on the run's longest note, never on the step, so the picture keeps its size while
- * the user steps. A longer text scrolls. Only a lesson makes the caption higher, because its questions must be in sight.
+ * the user steps. A longer text scrolls. A lesson makes the caption higher, because its questions must be in sight. So does a scene that
+ * a phone would cut.
  */
 export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps): ReactNode {
   const { open: lesson } = useLesson();
@@ -48,10 +52,11 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
   const [barBox, { width: barWidth }] = useBox();
   // A lesson's free play has its own place for the notice.
   const hasNotice = useHasReplacedCommands() && (lesson === null || lesson.kind === 'challenges');
+  const [addedLines, addLine] = useAddedLines(isPhone && !hasSheet);
   return (
     <div
       className={styles.head}
-      style={{ '--measured-bar': `${barWidth}px` } as CSSProperties}
+      style={{ '--measured-bar': `${barWidth}px`, '--added-lines': addedLines } as CSSProperties}
       data-part="head"
       data-folded={isFolded}
       data-received={isReceived && isPhone && !hasSheet}
@@ -63,7 +68,13 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
           {lesson === null ? (
             <WithRing>
               {isFolded ? (
-                <FoldedStrip isDetailed={isDetailed} hasNotes={hasNotes} prefersReason={isPhone && !isReceived} />
+                <FoldedStrip
+                  isDetailed={isDetailed}
+                  hasNotes={hasNotes}
+                  prefersReason={isPhone && !isReceived}
+                  addedLines={addedLines}
+                  onAddLine={hasNotice ? undefined : addLine}
+                />
               ) : (
                 <Strip isDetailed={isDetailed} />
               )}
@@ -79,6 +90,18 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       </div>
     </div>
   );
+}
+
+/**
+ * Returns the lines that a phone's caption has added for long scenes, and a function that adds one more, if there is room. The lines stay
+ * until another run opens, so that the picture does not move back and forth.
+ */
+function useAddedLines(hasRoom: boolean): readonly [number, (() => void) | undefined] {
+  const runId = useSessionState((state) => state.runId);
+  const [added, setAdded] = useState({ runId, lines: 0 });
+  const lines = hasRoom && added.runId === runId ? added.lines : 0;
+  const addLine = useCallback(() => setAdded({ runId, lines: lines + 1 }), [runId, lines]);
+  return [lines, hasRoom && lines < MAX_ADDED_LINES ? addLine : undefined];
 }
 
 /** True if the run had scenes of commands when it opened. A later command does not change that, so that the picture stays in place. */
