@@ -33,7 +33,7 @@ export interface Rules {
   /** The candidate's log must be at least as up to date: last term first, then length. Paper 5.4.1. */
   readonly isUpToDate: (candidateTerm: Term, candidateIndex: Index, lastTerm: Term, lastIndex: Index) => boolean;
   /** Whoever heard of a leader within an election timeout takes no part in an election. Thesis 4.2.3, 6.4.1. */
-  readonly inLease: (checkQuorum: boolean, lead: NodeId, electionElapsed: number, electionTick: number) => boolean;
+  readonly inLease: (isSticky: boolean, lead: NodeId, electionElapsed: number, electionTick: number) => boolean;
   /** Members campaign, and only under a configuration that they have applied. Thesis 4.1, etcd. */
   readonly mayCampaign: (promotable: boolean, unappliedConfChange: boolean) => boolean;
   /** A leader that no quorum has answered for an election timeout steps down. Thesis 6.2. */
@@ -146,7 +146,7 @@ export const RULES: Rules = {
   mayVote: (vote, lead, candidate, laterPreVote) => vote === candidate || (vote === NONE && lead === NONE) || laterPreVote,
   isUpToDate: (candidateTerm, candidateIndex, lastTerm, lastIndex) =>
     candidateTerm > lastTerm || (candidateTerm === lastTerm && candidateIndex >= lastIndex),
-  inLease: (checkQuorum, lead, electionElapsed, electionTick) => checkQuorum && lead !== NONE && electionElapsed < electionTick,
+  inLease: (isSticky, lead, electionElapsed, electionTick) => isSticky && lead !== NONE && electionElapsed < electionTick,
   mayCampaign: (promotable, unappliedConfChange) => promotable && !unappliedConfChange,
   mayStayLeader: (quorumActive) => quorumActive,
   electionJitter: (drawn) => drawn,

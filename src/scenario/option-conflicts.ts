@@ -8,6 +8,9 @@ export interface OptionRefusal {
   readonly detail: string;
 }
 
+/** CheckQuorum implies stickiness. A setup omits the option when it is off, so those who read written options must refuse this. */
+export const STICKINESS_OFF: OptionRefusal = { option: 'leaderStickiness: off', kind: 'excludes', detail: 'checkQuorum: on' };
+
 /** Returns the first option that does not fit the others. */
 export function optionConflict(setup: ClusterSetup): OptionRefusal | undefined {
   const { algorithm, change, etcd, given, regions, voters, learners, leaseReads, clientRetries } = setup;
@@ -38,6 +41,8 @@ export function optionConflict(setup: ClusterSetup): OptionRefusal | undefined {
     algorithm === 'paper' && excludes('algorithm', optionAgainstPaper(setup)),
     setup.membership && excludes('membership', firstSet({ algorithm, etcd, regions: hasRegions })),
     setup.raftexample && excludes('raftexample', firstSet({ algorithm, etcd, regions: hasRegions, leaseReads, clientRetries })),
+    // etcd ties stickiness to CheckQuorum, and has no switch for it.
+    setup.leaderStickiness && excludes('leaderStickiness', firstSet({ etcd, raftexample: setup.raftexample })),
     setup.faithful && needs('faithful', { 'etcd: on / raftexample: on': etcd || setup.raftexample === true }),
     setup.faithful && setup.raftexample && setup.asyncStorageWrites && excludes('faithful', 'asyncStorageWrites'),
     setup.snapshots && needs('snapshots', { 'algorithm: paper': algorithm !== undefined }),

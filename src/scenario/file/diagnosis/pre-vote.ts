@@ -1,6 +1,6 @@
 /** Recognises a leader that PreVote has not protected. In etcd, a node that hears its leader denies a pre-vote only with CheckQuorum. */
 import type { NodeId } from '#raft';
-import { type ClusterSetup, type Frame, hasMajority, leaderOf, type NodeView, nodeIn, nodeOf } from '#sim';
+import { type ClusterSetup, type Frame, hasMajority, ignoresRivals, leaderOf, type NodeView, nodeIn, nodeOf } from '#sim';
 import type { Claim } from '../expect.ts';
 import type { RunState } from './actual.ts';
 
@@ -12,7 +12,7 @@ interface Deposal {
 
 /** Returns undefined unless a claim about the leader has ceased to hold because of an election that CheckQuorum would have prevented. */
 export function leaderDeposedByPreVote(claim: Claim, { frames, cluster, who }: RunState): Deposal | undefined {
-  if (!cluster.preVote || cluster.checkQuorum || !isAboutLeader(claim)) return undefined;
+  if (!cluster.preVote || ignoresRivals(cluster) || !isAboutLeader(claim)) return undefined;
   const lastHeld = frames.findLastIndex((frame) => claim(frame, who, cluster));
   const [before, after] = [frames[lastHeld], frames[lastHeld + 1]];
   // The named node can still act as the leader after another has won.

@@ -1,7 +1,8 @@
 /** The fields of a new cluster. */
 import { type ReactNode, useId } from 'react';
-import { type ClusterSetup, LIMITS, NEW_CLUSTER, programDefaults } from '#sim';
+import { type ClusterSetup, ignoresRivals, LIMITS, NEW_CLUSTER, programDefaults } from '#sim';
 import { Field } from '../../controls/screens/field.tsx';
+import { Option } from '../../controls/screens/option.tsx';
 import { useText } from '../../session-context.tsx';
 import styles from './new-cluster-dialog.module.css';
 
@@ -57,7 +58,12 @@ interface FieldsProps {
   readonly choose: (change: Partial<ClusterSetup>) => void;
 }
 
-export function ClusterFields({ chosen, choose, hasLearners }: FieldsProps & { readonly hasLearners: boolean }) {
+interface ClusterFieldsProps extends FieldsProps {
+  readonly hasLearners: boolean;
+  readonly onStickiness: (isOn: boolean) => void;
+}
+
+export function ClusterFields({ chosen, choose, hasLearners, onStickiness }: ClusterFieldsProps): ReactNode {
   const { newCluster: words } = useText();
   const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, segmentBytes, etcd } = chosen;
   return (
@@ -74,6 +80,15 @@ export function ClusterFields({ chosen, choose, hasLearners }: FieldsProps & { r
       )}
       <Times chosen={chosen} choose={choose} />
       <Option label={words.preVote} hint={words.preVoteMeans} value={preVote} onChange={(on) => choose({ preVote: on })} />
+      {!etcd && (
+        <Option
+          label={words.leaderStickiness}
+          hint={words.leaderStickinessMeans}
+          value={ignoresRivals(chosen)}
+          disabled={checkQuorum}
+          onChange={onStickiness}
+        />
+      )}
       <Option
         label={words.checkQuorum}
         hint={words.checkQuorumMeans}
@@ -239,24 +254,6 @@ export function Count({ label, hint, value, low = 0, high, tooHighMessage = '', 
         onChange={(event) => onChange(event.target.valueAsNumber)}
       />
     </Field>
-  );
-}
-
-interface OptionProps {
-  readonly label: string;
-  readonly hint: string;
-  readonly value: boolean;
-  readonly onChange: (value: boolean) => void;
-}
-
-export function Option({ label, hint, value, onChange }: OptionProps) {
-  const id = useId();
-  return (
-    <div className={styles.option}>
-      <input id={id} type="checkbox" aria-describedby={`${id}-hint`} checked={value} onChange={(event) => onChange(event.target.checked)} />
-      <label htmlFor={id}>{label}</label>
-      <small id={`${id}-hint`}>{hint}</small>
-    </div>
   );
 }
 

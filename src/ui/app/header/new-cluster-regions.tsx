@@ -1,7 +1,9 @@
 /** The fields of many Raft groups on the nodes of a new cluster. */
+
+import { Option } from '../../controls/screens/option.tsx';
 import { useText } from '../../session-context.tsx';
 import { type Groups, MOST_GROUPS } from './even-regions.ts';
-import { Count, Option } from './new-cluster-fields.tsx';
+import { Count } from './new-cluster-fields.tsx';
 
 interface GroupFieldsProps {
   readonly groups: Groups;

@@ -20,8 +20,11 @@ export const NEW_CLUSTER_EN = {
   learnersMean: 'They receive the log but do not vote.',
   tooManyNodes: (limit: number): string => `A cluster can have at most ${limit} nodes, counting both voters and learners.`,
   preVote: 'PreVote',
-  preVoteMeans:
-    'A node increments its term only if it could win an election (thesis 9.6). Only with CheckQuorum does a follower deny a pre-vote because it still hears its leader.',
+  preVoteMeans: 'A node increments its term only if it could win an election (thesis 9.6). The thesis combines it with leader stickiness.',
+  leaderStickiness: 'Leader stickiness',
+  leaderStickinessMeans:
+    'A node that hears its leader ignores requests for votes and pre-votes (thesis 4.2.3). etcd has no such switch: its CheckQuorum includes this rule.',
+  changesAlgorithm: 'The paper’s algorithm has no such option, so this also changes to etcd’s algorithm.',
   checkQuorum: 'CheckQuorum',
   checkQuorumMeans: 'A leader that does not hear from a majority steps down (thesis 6.2).',
   asyncStorageWrites: 'Asynchronous storage writes',

@@ -55,7 +55,7 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
   },
   inLease: {
     title: 'No votes while a leader is alive',
-    says: 'With CheckQuorum, a node that heard from the leader within the minimum election timeout ignores vote requests.',
+    says: 'With CheckQuorum or leader stickiness, a node that heard from the leader within the minimum election timeout ignores vote requests.',
     no: 'a vote request was ignored',
   },
   mayCampaign: {

@@ -22,7 +22,11 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   learnersMean: '接收日志，但不参与投票。',
   tooManyNodes: (limit) => `一个集群最多有 ${limit} 个节点，投票成员和学习者都计算在内。`,
   preVote: 'PreVote',
-  preVoteMeans: '节点只有在可能当选时才递增任期（博士论文 9.6）。只有开启 CheckQuorum 时，仍能收到领导者消息的跟随者才会因此拒绝预投票。',
+  preVoteMeans: '节点只有在可能当选时才递增任期（博士论文 9.6）。博士论文把它与领导者粘性结合使用。',
+  leaderStickiness: '领导者粘性',
+  leaderStickinessMeans:
+    '仍能收到领导者消息的节点会忽略投票和预投票请求（博士论文 4.2.3）。etcd 没有这个开关：它的 CheckQuorum 包含这条规则。',
+  changesAlgorithm: '论文的算法没有这样的选项，因此这也会改用 etcd 的算法。',
   checkQuorum: 'CheckQuorum',
   checkQuorumMeans: '领导者收不到多数派的响应时退位（博士论文 6.2）。',
   asyncStorageWrites: '异步存储写入',

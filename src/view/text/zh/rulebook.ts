@@ -29,7 +29,7 @@ const RULE: Rulebook['rule'] = {
   },
   inLease: {
     title: '领导者存活时不投票',
-    says: '启用 CheckQuorum 时，节点若在最小选举超时内收到过领导者的消息，就忽略投票请求。',
+    says: '启用 CheckQuorum 或领导者粘性时，节点若在最小选举超时内收到过领导者的消息，就忽略投票请求。',
     no: '投票请求被忽略',
   },
   mayCampaign: {

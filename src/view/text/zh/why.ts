@@ -46,7 +46,7 @@ const VOTING: Not['voting'] = {
   askedAt: (frame) => `已于第 ${frame} 步到达。`,
   notAsked: (candidate, node) => `节点 ${candidate} 没有向节点 ${node} 发送 RequestVote。`,
   self: (id) => `节点 ${id} 就是候选人，它投票给自己。`,
-  noLease: '近期未收到领导者的消息（CheckQuorum）',
+  noLease: '近期未收到领导者的消息（领导者粘性）',
   noLeaseDetail: '它没有因领导者租约而忽略该请求。',
   leaseDetail: (remaining, lead) =>
     `它在最小选举超时之内收到过${lead === 0 ? '其领导者' : `节点 ${lead} `}的消息；还剩 ${remaining} 个 tick。`,

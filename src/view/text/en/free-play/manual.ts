@@ -19,7 +19,7 @@ export const MANUAL_EN = {
   atLimit: (deliveries: number, timers: number): string =>
     `The command has stopped at its limit of ${deliveries} deliveries or ${timers} timer events. Give it again to continue.`,
   stoppedClock: 'In manual mode its clock is stopped until you choose Time out.',
-  stoppedLease: 'Its clock is stopped in manual mode, so with CheckQuorum it ignores candidates until you time it out too.',
+  stoppedLease: 'Its clock is stopped in manual mode, so leader stickiness makes it ignore candidates until you time it out too.',
   /** The headlines of a replayed log repair. */
   rejectsMissing: (node: NodeId, index: Index) => `${ref.Node(node)} rejects AppendEntries: no entry ${index}`,
   rejectsConflicting: (node: NodeId, index: Index) => `${ref.Node(node)} rejects AppendEntries: entry ${index} differs`,

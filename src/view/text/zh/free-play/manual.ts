@@ -17,7 +17,7 @@ export const MANUAL_ZH: Words<typeof MANUAL_EN> = {
   nothingWaits: '没有可以投递的消息。',
   atLimit: (deliveries, timers) => `此命令已达到上限（${deliveries} 次投递或 ${timers} 次计时器事件）。再次执行即可继续。`,
   stoppedClock: '在手动模式下，它的时钟保持静止，直到你选择“超时”。',
-  stoppedLease: '在手动模式下它的时钟保持静止，因此开启 CheckQuorum 时它会忽略候选人，直到你让它也超时。',
+  stoppedLease: '在手动模式下它的时钟保持静止，因此领导者粘性会使它忽略候选人，直到你让它也超时。',
   rejectsMissing: (node, index) => `${ref.node(node)} 拒绝 AppendEntries：缺少条目 ${index}`,
   rejectsConflicting: (node, index) => `${ref.node(node)} 拒绝 AppendEntries：条目 ${index} 不一致`,
   overwritesRange: (node, first, last) => `${ref.node(node)} 覆盖自己的条目 ${first} 至 ${last}`,
