@@ -42,7 +42,7 @@ async function create(session: Session): Promise<Comparison> {
 
 function harmOf(sessions: Pair<Session>, alignment: Alignment, outcome: Pair<FrameNumber>): ComparedHarm | undefined {
   const harm = findHarm(mapPair(sessions, runWithoutScenes), outcome);
-  return harm && { frames: alignment.pairAt(harm.side, harm.step), subject: harm };
+  return harm && { frames: alignment.pairAt(harm.side, harm.step), subject: harm, stopsOutcome: harm.isUnsafe };
 }
 
 function finderOf(sessions: Pair<Session>, alignment: Alignment, hasEnded: Pair<() => boolean>): OutcomeFinder {
