@@ -92,7 +92,7 @@ export const BREAKS = {
   M33: breaks('deciders', (voters, learners) => [...voters, ...learners]),
   /** A pre-vote raises terms as a vote does. etcd-io/raft d4471b2. */
   M34: breaks('adoptsTerm', () => true),
-  /** A leader without a quorum stays. Cloudflare 2020. */
+  /** A leader without a quorum stays. */
   M35: breaks('mayStayLeader', () => true),
   /** Proposals are taken while leadership is handed over. */
   M36: breaks('mayPropose', () => true),

@@ -13,7 +13,7 @@ import { type TopologyName, topologyCommand } from './topology.ts';
 
 /** An election timeout is at most twice its least. */
 const TEN_TIMEOUTS = 10 * 2 * 150 * 1_000;
-/** What keeps a cluster calm in a network that is cut in part (thesis 9.6; Cloudflare's outage of 2020). */
+/** What keeps a cluster calm in a network that is cut in part (thesis 9.6). */
 const CAREFUL = { preVote: true, checkQuorum: true } as const;
 
 interface Outcome {
@@ -113,7 +113,7 @@ describe.each(['bridge', 'ring'] as const)('%s', (name) => {
     expect(world.head.nodes[old - 1]?.state).not.toBe('StateLeader');
   });
 
-  test('with CheckQuorum alone the leader stays, and those that do not hear it run through terms in vain, as at Cloudflare in 2020', () => {
+  test('with CheckQuorum alone the leader stays, and those that do not hear it run through terms in vain', () => {
     const { old, world, elected, terms } = outcome(name, { checkQuorum: true });
     expect(elected).toBe(0);
     expect(terms).toBeGreaterThan(10);
