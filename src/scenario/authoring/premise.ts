@@ -3,7 +3,7 @@
  * run, follow Raft's rules and can reach each other, and no entry is on its way. The premise is derived from the run, so a lesson's text
  * does not hold it.
  */
-import type { ClusterSetup, Flight, Frame, GivenLogs, LinkView } from '#sim';
+import { type ClusterSetup, type Flight, type Frame, type GivenLogs, type LinkView, linkFate, SENT_TYPES } from '#sim';
 import type { Ask } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
 import type { LessonStep } from '../file/run-result.ts';
@@ -13,14 +13,11 @@ import { QUESTION_WORDS } from './text/index.ts';
 
 type Language = keyof typeof QUESTION_WORDS;
 
-/** The loss, in thousandths, at which no message arrives. */
-const TOTAL_LOSS = 1_000;
-
 /** A claim about future leaders, which is judged by the logs alone. */
 const ABOUT_FUTURE = /^(?:if\s+)?(?:electable\s|entry\s+\S+\s+on\s)/i;
 
-function blocksMessages({ cut, hold, loss, drops, holds }: LinkView): boolean {
-  return cut || hold || loss >= TOTAL_LOSS || drops.length > 0 || holds.length > 0;
+function blocksMessages(link: LinkView): boolean {
+  return SENT_TYPES.some((type) => linkFate(link, type) !== 'may-pass');
 }
 
 /** A heartbeat changes no log. */

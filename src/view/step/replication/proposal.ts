@@ -1,7 +1,7 @@
 /** Narrates a leader that appends a proposal. */
 
 import type { Message, NodeId, ProgressState } from '#raft';
-import { lastIndexOf } from '#sim';
+import { lastIndexOf, linkBetween, linkFate } from '#sim';
 import {
   appended,
   type Clauses,
@@ -25,7 +25,7 @@ export function proposalResult(context: Context): Pick<Clauses, 'result' | 'effe
   const probed = after.progress.filter(
     (peer) => peer.state === 'StateProbe' && peer.paused && sent.every(({ message }) => message.to !== peer.id),
   );
-  const isCut = (peer: number): boolean => frame.links.some(({ from, to, cut }) => cut && from === id && to === peer);
+  const isCut = (peer: number): boolean => linkFate(linkBetween(frame.links, id, peer)) === 'cut';
   const lost = sent.filter(({ lostBy }) => lostBy === 'cut').map(({ message }) => message.to);
   const blocked = lost.length === 0 ? [] : [...lost, ...probed.map((peer) => peer.id).filter(isCut)].sort((a, b) => a - b);
   const write = entriesName(context, fresh.from, fresh.to);
