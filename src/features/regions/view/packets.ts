@@ -1,6 +1,6 @@
 /** The packets between the nodes, each with the regions whose messages it carries. */
 import type { MessageType, NodeId, Term } from '#raft';
-import type { Flight, Frame, FrameNumber, VirtualTime } from '#sim';
+import { type Flight, type Frame, type FrameNumber, isBlocked, linkBetween, type VirtualTime } from '#sim';
 import { together } from './together.ts';
 
 export interface Packet {
@@ -97,7 +97,7 @@ function livenessPackets({ support, nodes, links, time }: Frame): readonly Packe
   return [...running].flatMap((from) =>
     nodes.flatMap(({ id: to }): readonly Packet[] => {
       if (to <= from && running.has(to)) return [];
-      const isLost = !running.has(to) || links.some((link) => link.from === from && link.to === to && (link.cut || link.hold));
+      const isLost = !running.has(to) || isBlocked(linkBetween(links, from, to));
       return [
         {
           id: `liveness ${from} ${to}`,
