@@ -126,7 +126,7 @@ function analyse(frame: Frame, setup: ClusterSetup, channels: Channels, nodes: r
   const withMajority = (among: readonly NodeView[], related: Relation): ReadonlySet<NodeId> =>
     new Set(among.filter((node) => reachesMajority(frame, node, related)).map(({ id }) => id));
   const mayReplicate = withMajority(nodes, (a, b) => channels.mayExchange(a, b, 'MsgApp', 'MsgAppResp'));
-  const mayWin = withMajority(voters, (a, b) => channels.mayExchange(a, b, 'MsgVote', 'MsgVoteResp'));
+  const mayWin = withMajority(voters, (a, b) => channels.exchangesVotes(a, b));
   const replicates = withMajority(voters.filter(isHealthy), (a, b) => isHealthy(b) && channels.isDependable(a, b, REPLICATION));
 
   // A leader that cannot commit may still keep its followers from starting an election.

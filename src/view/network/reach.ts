@@ -1,7 +1,7 @@
 /** Which nodes can exchange messages, and which of them reach a quorum. This describes the present; forecast.ts says what follows. */
 import type { ConfState, NodeId } from '#raft';
 import type { Frame, LinkView, NodeView } from '#sim';
-import { decides, halvesOf, isBlocked, isRunning, linkBetween, nodeOf } from '#sim';
+import { decides, halvesOf, isRunning, linkBetween, mayPassVotes, nodeOf } from '#sim';
 
 /** Voters that count, of all, in a configuration; `outgoing` while two configurations decide together. */
 export interface Quorum {
@@ -19,7 +19,7 @@ interface Count {
 /** What one node can do by itself. */
 export interface Reach {
   readonly node: NodeId;
-  /** Running voters that it hears and that hear it, itself among them. */
+  /** Running voters that its vote requests reach, and whose votes reach it, itself among them. */
   readonly quorum: Quorum;
   /** It is a running voter and reaches a quorum. That is necessary for leading, but not sufficient. */
   readonly canLead: boolean;
@@ -52,11 +52,10 @@ export function quorumOf(conf: ConfState, counts: (id: NodeId) => boolean): Quor
 export function reachOf(frame: Frame): readonly Reach[] {
   if (frame.nodes.length === 0) return [];
   const conf = configurationOf(frame);
-  const { nodes, links } = frame;
-  const isOpen = (from: NodeId, to: NodeId): boolean => from === to || !isBlocked(linkBetween(links, from, to));
+  const { nodes } = frame;
   return nodes.map((view) => {
     const node = view.id;
-    const quorum = quorumOf(conf, (id) => isRunning(nodeOf(nodes, id)) && isOpen(node, id) && isOpen(id, node));
+    const quorum = quorumOf(conf, (id) => isRunning(nodeOf(nodes, id)) && mayPassVotes(frame, node, id));
     return { node, quorum, canLead: isVoter(conf, node) && isRunning(view) && quorum.reached };
   });
 }

@@ -7,19 +7,16 @@ import { isVoter } from './reach.ts';
 export function keepsLeadership(frame: Frame, setup: ClusterSetup, leader: NodeView, neighbours: readonly NodeView[]): boolean {
   if (!isHealthy(leader) || leader.leadTransferee !== 0) return false;
   const channels = new Channels(frame, setup);
-  const heartbeat = setup.heartbeatTick * tickOf(setup, leader.faults);
   const staysFollower = (node: NodeView): boolean => {
     if (node.term > leader.term) return false;
     if (node === leader || !isVoter(node.conf, node.id)) return true;
     // A removed node that does not know of its removal gets no heartbeats.
     if (!isVoter(leader.conf, node.id) && !leader.conf.learners.includes(node.id)) return false;
     if (node.state === 'StateCandidate' || node.state === 'StatePreCandidate') return false;
-    if (!channels.carries(leader, node, 'MsgHeartbeat') || !channels.isLossless(leader, node)) return false;
     const tick = tickOf(setup, node.faults);
-    const gap = heartbeat + channels.delay(leader, node);
+    const gap = channels.heartbeatGap(leader, node);
     const left = (node.electionTimeout - node.electionElapsed - 1) * tick - ((node.clockStoppedAt ?? frame.time) - node.asOf);
-    // Twice the gap, so that the result does not change between two heartbeats.
-    return 2 * gap <= setup.electionTick * tick && (node.state === 'StateLeader' || left > gap);
+    return gap !== undefined && (node.state === 'StateLeader' || left > gap);
   };
   const ids = new Set(neighbours.map(({ id }) => id));
   const threatens = ({ message, status, due }: Flight): boolean => {
