@@ -63,8 +63,8 @@ function hasVotes(run, ids, counts, needed) {
 
 export const STATE_CHECKS = [
   [
-    'outcome.split',
-    `the vote is split: no candidate has won term ${NUMBER}`,
+    'outcome.split outcome.noWinner',
+    `(?:the vote is split: )?no candidate has won term ${NUMBER}`,
     (run, term) => !run.leaders.some((leader) => leader.term === +term),
   ],
   ['outcome.votes', `${NODES} have (.* votes?(?: each)?), and a majority is ${NUMBER}`, hasVotes],

@@ -2,7 +2,7 @@
  * The situations that a user can search for. Some are legal but surprising, some need a broken rule, and some are very long waits. A goal
  * is called with every frame of a run in order, and resets its state when a new run begins.
  */
-import { type Frame, LIMITS, lastIndexOf, type NodeView, type PropertyName, type VirtualTime } from '#sim';
+import { type Frame, isSplitAmongAllVoters, LIMITS, lastIndexOf, type NodeView, type PropertyName, type VirtualTime } from '#sim';
 import type { SearchGoal } from './search.ts';
 
 export const PREDICATES = [
@@ -43,7 +43,7 @@ export function goalOf(name: PredicateName, timeout: VirtualTime): SearchGoal {
         ),
       };
     case 'split-vote':
-      return { holds: ({ nodes }) => nodes.some((node) => isTied(node, nodes)) };
+      return { holds: (frame) => isSplitAmongAllVoters(frame) };
     default:
       return { holds: ({ facts }) => facts.some((fact) => fact.type === 'ConflictFound') };
   }
@@ -86,15 +86,4 @@ function mostAreUp(nodes: readonly NodeView[]): boolean {
 /** Returns true if a majority is running, and a leader has uncommitted entries. */
 function waitsForCommit({ nodes }: Frame): boolean {
   return mostAreUp(nodes) && nodes.some((node) => leads(node) && lastIndexOf(node.log) > node.commit);
-}
-
-/** Returns true if the node and another candidate of the same term each have exactly half of the votes. */
-function isTied(node: NodeView, nodes: readonly NodeView[]): boolean {
-  if (node.state !== 'StateCandidate') return false;
-  const { voters } = node.conf;
-  const votesFor = (id: number) => nodes.filter((each) => each.term === node.term && each.vote === id && voters.includes(each.id)).length;
-  const other = nodes.find((each) => each.id > node.id && each.state === 'StateCandidate' && each.term === node.term);
-  if (other === undefined) return false;
-  const [ours, theirs] = [votesFor(node.id), votesFor(other.id)];
-  return ours + theirs === voters.length && Math.max(ours, theirs) * 2 <= voters.length;
 }

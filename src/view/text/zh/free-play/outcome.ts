@@ -40,6 +40,7 @@ function repairSteps({ restart, resume, heals }: Repair): readonly string[] {
 export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
   lastEvent: (sentence) => `最后的事件：${sentence}`,
   split: (term) => `选票被瓜分：无人赢得任期 ${term}。`,
+  noWinner: (term) => `没有候选人赢得任期 ${term}。`,
   votes: (ids, votes, needed) =>
     tight(
       `${some(ids)} ${votes.length > 4 ? `各自最多得到 ${Math.max(...votes)}` : `分别得到 ${votes.join('、')}`} 票，而多数派需要 ${needed} 票。`,
