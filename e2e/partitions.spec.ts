@@ -377,7 +377,7 @@ test('the panel says why a majority cannot commit, and a partition names the cra
   await cluster.show('groups');
   await cluster.partition('Leader can send but not receive');
   await expect(forecast).toContainText(
-    `4 of 5: cannot commit. Node ${leader} cannot commit, but its heartbeats keep these nodes from starting an election.`,
+    `4 of 5: cannot commit. Node ${leader} cannot commit, and no other node can be elected.`,
   );
 
   await cluster.partition('Leader in the majority');

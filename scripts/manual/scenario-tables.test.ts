@@ -130,6 +130,7 @@ test('the tables list every option with its default', () => {
       'change',
       'electionSpread',
       'faithful',
+      'leaderStickiness',
       'membership',
       'raftexample',
       'snapshots',

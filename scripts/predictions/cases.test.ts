@@ -50,7 +50,7 @@ describe('a side of a partition', () => {
   test('never elects while a leader that cannot receive keeps sending heartbeats; with CheckQuorum it does', () => {
     expect(badges(cluster({}, DEAF_LEADER))).toEqual([
       '1 of 5: cannot commit',
-      '4 of 5: cannot commit Node 1 cannot commit, but its heartbeats keep these nodes from starting an election.',
+      '4 of 5: cannot commit Node 1 cannot commit, and no other node can be elected. Only nodes 2, 3, 4 and 5 reach a majority, but they still hear node 1, and so start no election.',
     ]);
     expect(badges(cluster({ checkQuorum: true }, DEAF_LEADER))[1]).toBe('4 of 5: can elect and commit');
   });
@@ -72,7 +72,7 @@ describe('a side of a partition', () => {
     runFor(world, 60_000);
     world.act(crash(1));
     world.act(partition([2, 5], [3, 5], [4, 5]));
-    expect(badges(world)[1]).toMatch(/^4 of 5: outcome uncertain .* only if its log is up to date/);
+    expect(badges(world)[1]).toMatch(/^4 of 5: cannot commit No leader can be elected. Only node 5 reaches a majority, and its log is behind/);
     expect(leaderOf(world.head)).toBeUndefined();
   });
 

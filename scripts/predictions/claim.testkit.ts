@@ -3,7 +3,7 @@ import type { Message, NodeId } from '#raft';
 import type { Frame, LocalRun, NodeView, VirtualTime } from '#sim';
 import { initialNodeView, nodeOf } from '#sim';
 import type { Catalogue } from '#view/text';
-import { EN } from '#view/text';
+import { EN, WHY_WORDS } from '#view/text';
 
 export interface Claim {
   readonly kind: string;
@@ -93,6 +93,8 @@ function recording(value: unknown, key: string): unknown {
 }
 
 const RECORDING = recording(EN, '') as Catalogue;
+// The answers to "Why not?" take their words from a section of their own.
+Object.assign(WHY_WORDS.en.why, { not: recording(WHY_WORDS.en.why.not, 'why.not') });
 
 /** Calls `render` with the English catalogue; returns its result and the sentences that appear in that result. */
 export function withSentences<T>(render: (text: Catalogue) => T): readonly [T, readonly Sentence[]] {

@@ -54,7 +54,7 @@ const SENTENCES = [
   ...['counting', 'follows', 'wouldNot', 'writing'].map((name) => `why.not.leader.${name}`),
 ];
 const QUORUM_CLAIMS = [
-  ...['side: can commit', 'side: cannot commit, no majority', 'side: cannot commit, links', 'side: cannot commit, stuck-leader'],
+  ...['side: can commit', 'side: cannot commit, no majority', 'side: cannot commit, links', 'side: cannot commit, impasse'],
   ...['rival leader: can-commit', 'rival leader: cannot-commit', 'rival leader: stale', 'leader table: cut off'],
   'headline: timers run down',
 ];

@@ -76,7 +76,7 @@ function sidePredictions({ head, setup }: LocalRun): readonly Prediction[] {
     const commits = ({ committers }: Outcome): boolean => nodes.some((id) => committers.has(id));
     if (canCommit) return { kind: 'side: can commit', text, holds: commits, isPositive: true };
     if (obstacle?.isCertain === false) return { kind: 'side: uncertain', text, holds: () => true };
-    const keepsLeader = ({ winners }: Outcome): boolean => obstacle?.type !== 'stuck-leader' || nodes.every((id) => !winners.has(id));
+    const keepsLeader = ({ winners }: Outcome): boolean => obstacle?.type !== 'impasse' || nodes.every((id) => !winners.has(id));
     return {
       kind: `side: cannot commit, ${obstacle?.type ?? 'no majority'}`,
       text,

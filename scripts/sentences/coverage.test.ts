@@ -10,11 +10,11 @@ const NO_CLAIM =
   /^summary\.(since|label|name|allLines|goToStep|keep|unavailable|unsupported|headline\.(sentence|withWrites))|^changes\.(label|onlyInThisRun)|^outcome\.(lastEvent|\w+Button)|\.label$/;
 
 test('every kind of sentence in outcomes and comparisons has a check', () => {
-  const { summary, outcome, compare, harm, changes } = EN;
+  const { summary, outcome, compare, harm, changes, liveness } = EN;
   const scenes = { clause: EN.scenes.clause, reason: EN.scenes.reason };
   const { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } = EN.story.reason;
   const story = { reason: { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } };
-  const kinds = pathsOf({ summary, outcome, harm, scenes, story, changes, compare: { absent: compare.absent } }).map((path) =>
+  const kinds = pathsOf({ summary, outcome, harm, scenes, story, changes, liveness, compare: { absent: compare.absent } }).map((path) =>
     path.join('.'),
   );
   const checked = new Set(CHECKS.flatMap(({ keys }) => keys));

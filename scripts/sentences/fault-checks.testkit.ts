@@ -5,7 +5,7 @@ import { linkOf } from './history-checks.testkit.ts';
 import { MAJORITY, NAME, NODE, NODES, NUMBER, numbersIn, SHARE } from './patterns.testkit.ts';
 import { hasTwin, isCommitted, named } from './request-checks.testkit.ts';
 import { atStepDown, entryOf, isMajority, ofNode } from './scene-checks.testkit.ts';
-import { exchanges, isNewer, isShare } from './state-checks.testkit.ts';
+import { exchanges, isNewer, isShare, lacksSnapshot } from './state-checks.testkit.ts';
 
 /** The evidence as it was at an earlier step, for the checks that read only nodes and links. */
 const at = (run, step) => ({ last: run.frames[step], setup: run.setup, node: (id) => run.node(id, step) });
@@ -45,6 +45,7 @@ const WAS_ABSENT = {
   'cut off': (run, node, leader) => isCut(run, leader.id, node.id),
   stopped: (_, node) => node.health === 'stopped',
   faulty: (run, node, leader) => runs(node) && !exchanges(run, leader, node, 'MsgApp'),
+  'waiting for a snapshot': (run, node, leader) => lacksSnapshot(run, leader, node),
   'in a later term': (_, node, leader) => node.term > leader.term,
 };
 
@@ -65,6 +66,7 @@ const ABSENCES = [
   ['(?:is|are) paused', (_, node) => node.paused],
   [`(?:is|are) cut off from ${NODE}`, (run, node, id) => leads(run.node(id)) && isCut(run, node.id, +id)],
   [`(?:has a faulty link|have faulty links) to ${NODE}`, (run, node, id) => runs(node) && !exchanges(run, run.node(id), node, 'MsgApp')],
+  ['waits? for a snapshot that cannot arrive', (run, node) => run.leading.some((leader) => lacksSnapshot(run, leader, node))],
   ['(?:is|are) in a later term', (run, node) => run.leading.some(({ term }) => term < node.term)],
 ];
 

@@ -27,9 +27,17 @@ export function carries(run, from, to, type) {
 }
 export const exchanges = (run, from, to, type) =>
   runs(from) && runs(to) && (from === to || (carries(run, from, to, type) && carries(run, to, from, `${type}Resp`)));
-const acknowledges = (run) => (node) => exchanges(run, run.leader, node, 'MsgApp');
+/** The node needs a snapshot, and its link or a hold keeps that back. */
+export const lacksSnapshot = (run, leader, node) =>
+  node.term === leader.term &&
+  lastEntryOf(node).index < leader.log.snapshot.index &&
+  !run.last.flights.some(({ status, message }) => status === 'flying' && message.to === node.id && message.type === 'MsgSnap') &&
+  (!carries(run, leader, node, 'MsgSnap') ||
+    run.last.flights.some(({ status, message }) => status === 'held' && message.to === node.id && message.type === 'MsgSnap'));
+const isConnected = (run) => (node) => exchanges(run, run.leader, node, 'MsgApp');
+const acknowledges = (run) => (node) => isConnected(run)(node) && !lacksSnapshot(run, run.leader, node);
 const isCutOff = (run, node) => !carries(run, run.leader, node, '') && !carries(run, node, run.leader, '');
-const mayWin = (run, node) =>
+export const mayWin = (run, node) =>
   node.conf.voters.includes(node.id) && isMajority(run, node, (voter) => exchanges(run, node, voter, 'MsgVote'));
 export const isNewer = (a, b) => a.term > b.term || (a.term === b.term && a.index > b.index);
 
@@ -43,7 +51,7 @@ const LAGS = {
   'down and': (_, node) => node.health !== 'up',
   'paused and': (_, node) => node.paused,
   'cut off from the leader and': isCutOff,
-  'reachable, but': (run, node) => acknowledges(run)(node),
+  'reachable, but': (run, node) => isConnected(run)(node),
 };
 
 function lags(run, ids, cause, lackedIndex, unknownIndex) {
@@ -77,11 +85,12 @@ export const STATE_CHECKS = [
   ],
   [
     'outcome.logsAhead',
-    `${NODES} (?:is|are) more up-to-date, and ${NODE} cannot reach enough other voters for a majority`,
-    (run, ids, id) =>
+    `${NODES} (?:has a more up-to-date log|have more up-to-date logs)(?:, and ${NODE} cannot reach ${NODES})?`,
+    (run, ids, id, unreached = '') =>
       run.last.nodes.some(
         (candidate) =>
-          candidate.id === +id &&
+          (id === undefined || candidate.id === +id) &&
+          eachNode(run, unreached, (node) => !exchanges(run, candidate, node, 'MsgVote')) &&
           candidate.vote === candidate.id &&
           eachNode(run, ids, (node) => isNewer(lastEntryOf(node), lastEntryOf(candidate))),
       ),
@@ -130,7 +139,7 @@ export const STATE_CHECKS = [
   [
     'outcome.ignored',
     'without CheckQuorum or PreVote, etcd does not answer old heartbeats',
-    ({ setup }) => !setup.checkQuorum && !setup.preVote && !setup.algorithm,
+    ({ setup }) => !setup.checkQuorum && !setup.leaderStickiness && !setup.preVote && !setup.algorithm,
   ],
   ['outcome.staleUntil', 'a message from a new leader would make the old one step down', isRule],
   [

@@ -10,6 +10,7 @@ import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
 import { FAULT_CHECKS } from './fault-checks.testkit.ts';
 import { HISTORY_CHECKS } from './history-checks.testkit.ts';
+import { LIVENESS_CHECKS } from './liveness-checks.testkit.ts';
 import { REPAIR_CHECKS } from './repair-checks.testkit.ts';
 import { REQUEST_CHECKS } from './request-checks.testkit.ts';
 import { SCENE_CHECKS } from './scene-checks.testkit.ts';
@@ -27,6 +28,7 @@ export const CHECKS = [
   ...CAUSE_CHECKS,
   ...REPAIR_CHECKS,
   ...CHANGE_CHECKS,
+  ...LIVENESS_CHECKS,
 ].map(([keys, pattern, passes]) => ({
   keys: keys.split(' '),
   pattern: new RegExp(`^${pattern}$`, 'i'),

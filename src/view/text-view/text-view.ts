@@ -131,7 +131,7 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
   const isCut = frame.links.some(({ cut }) => cut);
   const sideLine = (group: PartitionGroup): TextLine => {
     const isUncertain = group.obstacle?.isCertain === false;
-    const reason = sideReason(text, frame, group);
+    const reason = sideReason(text, frame, group, setup);
     const outcome = isUncertain ? text.network.uncertainSide(group.nodes) : words.group(group.nodes, group.canCommit);
     return line(reason === undefined ? outcome : text.screen.sentences([text.tips.sentence(outcome), reason]));
   };

@@ -30,7 +30,7 @@ function Forecast({ frame }: { readonly frame: Frame }) {
       <h2 className={styles.title}>{network.groups.forecast}</h2>
       <ul className={styles.forecast}>
         {partitionGroups(frame, setup).map((side, place) => {
-          const sentences = [network.groups.side(place, side.nodes, badgeText(network, side).long), sideReason(text, frame, side)];
+          const sentences = [network.groups.side(place, side.nodes, badgeText(network, side).long), sideReason(text, frame, side, setup)];
           return <li key={side.nodes.join()}>{screen.sentences(sentences.filter((each) => each !== undefined))}</li>;
         })}
       </ul>

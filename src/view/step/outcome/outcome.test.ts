@@ -94,7 +94,7 @@ describe.each([{}, PAPER])('%o', (options) => {
       .give(MANUAL, partition([1, 2, 3, 4]))
       .write('7');
     run.give(DELIVER_ALL, { type: 'heal-all' }, crash(1), timeout(5));
-    expect(textOf(run)).toMatch(/^Node 5 cannot win with its log.*Nodes 2, 3 and 4 are more up-to-date/);
+    expect(textOf(run)).toMatch(/^Node 5 cannot win with its log.*Nodes 2, 3 and 4 have more up-to-date logs/);
   });
 
   test('an isolated leader is stale', () => {

@@ -55,12 +55,32 @@ test('an answered read closes its scene, although the run has not settled', () =
 });
 
 test.each([
-  ['outdated-candidate', /^Node \d has a more up-to-date log than node 1/],
-  ['split-vote', /has already voted for .*a node votes only once per term/],
-])('in %s, playback gives a denied vote its own reason', (name, reason) => {
-  const run = DEMONSTRATIONS[name]();
+  ['an outdated candidate', DEMONSTRATIONS['outdated-candidate'], /^Node \d has a more up-to-date log than node 1/],
+  [
+    'two candidates',
+    () =>
+      withScenes(
+        new SettlingRun({ voters: 3, firstTimeouts: [150, 150, 290] }, 1)
+          .give(
+            { type: 'link', from: 3, to: 1, both: true, latency: 60_000 },
+            { type: 'link', from: 3, to: 2, both: true, latency: 70_000 },
+          )
+          .wait(300_000),
+      ),
+    /has already voted for .*a node votes only once per term/,
+  ],
+])('with %s, playback gives a denied vote its own reason', (_, makeRun, reason) => {
+  const run = makeRun();
   const denial = run.moments().find(({ type }) => type === 'refusal');
   expect(particularReason(run, denial, EN)).toMatch(reason);
+});
+
+test('playback tells a split vote although a voter is away', () => {
+  expect(
+    DEMONSTRATIONS['split-vote']()
+      .moments()
+      .map(({ type }) => type),
+  ).toContain('split-vote');
 });
 
 test('the routine step before the first command announces that command, and marks no message', () => {

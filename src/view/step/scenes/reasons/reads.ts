@@ -1,9 +1,9 @@
 /** The reasons of scenes whose subject is a read. */
-import { decides, type Frame, isRunning, type NodeView } from '#sim';
+import { type Frame, isMajorityFor, isRunning, type NodeView, waitsForSnapshot } from '#sim';
 import { onOneLine } from '../../../log/cell-text.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
 import { summarize } from '../../../summary/summary.ts';
-import { acknowledgersOf } from '../../outcome/leaders.ts';
+import { clusterOf } from '../../outcome/leaders.ts';
 import { requestName } from '../../outcome/request-text.ts';
 import { absentVoters } from './absent-voters.ts';
 import { replacedLeader } from './leaders.ts';
@@ -23,7 +23,8 @@ export function unservedReadReason(scope: SceneScope, fate: RequestFate): Candid
   const leader = leaderWithoutConfirmation(scope, fate);
   if (leader === undefined) return lateVotes(scope) ?? interruption(scope);
   const rule = isSound(scope) ? scope.text.story.rule.readWaits : undefined;
-  return twoSentences(scope, rule, [absentVoters(scope, leader), replacedLeader(scope, leader)]);
+  const others = scope.frame.nodes.filter((node) => !isRunning(node) || !waitsForSnapshot(scope.frame, leader, node));
+  return twoSentences(scope, rule, [absentVoters(scope, leader, others), replacedLeader(scope, leader)]);
 }
 
 function neverWritten({ run, text }: SceneScope, { kind, answered, frame: asked }: RequestFate): Candidate {
@@ -58,7 +59,9 @@ function leaderWithoutConfirmation(scope: SceneScope, fate: RequestFate): NodeVi
   const { run, frame } = scope;
   const leader = holderOf(frame, callOf(scope, fate));
   if (!isRunning(leader) || leader.state !== 'StateLeader') return undefined;
-  return decides(acknowledgersOf(frame, run.setup(), leader)) ? undefined : leader;
+  // A follower that waits for a snapshot acknowledges no entry, but it still confirms reads.
+  const confirmers = clusterOf(frame, run.setup(), leader).connected.filter(({ term }) => term <= leader.term);
+  return isMajorityFor(leader, confirmers) ? undefined : leader;
 }
 
 function holderOf({ nodes }: Frame, call: number | undefined): NodeView | undefined {

@@ -47,8 +47,14 @@ export const OUTCOME_ZH: Words<typeof OUTCOME_EN> = {
     ),
   nextTerm: '每个节点在一个任期内只投一票，因此需要再次超时，进入新的任期。',
   cannotWin: (node) => `${ref.node(node)} 凭现有日志无法当选。`,
-  logsAhead: (node, last, ahead) =>
-    tight(`${ref.node(node)} 的日志${logEnd(last)}。${some(ahead)} 的日志更新，而它能连通的其余投票成员不足多数派。`),
+  logsAhead: (node, last, ahead, unreached) =>
+    tight(
+      `${ref.node(node)} 的日志${logEnd(last)}。${some(ahead)} 的日志更新${unreached.length === 0 ? '' : `，而${ref.node(node)} 无法连通${some(unreached)}`}。`,
+    ),
+  notWon: (node, term) => `${ref.node(node)} 未能赢得任期 ${term}。`,
+  votesReceived: (halves) => `${share(halves)}投票给了它；${majority(halves)}。`,
+  noVoteLeft: '没有其他选票在途中，因此需要有节点再次超时。',
+  notStarted: '各节点尚未加载配置。',
   betterLog: '需要由日志较新的节点发起选举。',
   majorityDown: '没有领导者：运行中的节点太少。',
   running: (halves) => `${share(halves)}在运行；${majority(halves)}。`,
