@@ -10,6 +10,7 @@ import { useView } from '../current-view.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import { useChallengeRule, useHidesLogs } from '../state/stage-scene.ts';
 import { useRejectedView } from './follow-scenes.ts';
+import { SkipNotice } from './skip/skip-notice.tsx';
 import { RandomFaults, StatusRow } from './status/status-row.tsx';
 
 /** Notices about the browser are not for an audience. */
@@ -25,6 +26,7 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
       {!isPresented && <OfflineNotice />}
       <Status isPresented={isPresented} />
       <RandomFaults />
+      <SkipNotice />
     </>
   );
 }

@@ -143,6 +143,9 @@ const ABSENCES = [[{ cause: 'down', nodes: [1] }], ABSENCE_CAUSES.map((cause) =>
 
 /** What stands by name in a table of its own text. */
 const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown, unknown]>>>> = {
+  'situation.write': { names: [['x=1'], ['x=1', 'y=2', 'z=3']] },
+  'situation.later': { told: WORDS },
+  'situation.compared': { first: WORDS, second: WORDS },
   'events.commitsWithNoOp': NAMED_WRITE,
   'events.entryNames.withNoOp': NAMED_WRITE,
   'events.entryNames.withOthers': NAMED_WRITE,

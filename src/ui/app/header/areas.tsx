@@ -11,7 +11,9 @@ import styles from './top-bar.module.css';
 export function Areas({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { language, screen: words } = useText();
   const isStudent = useIsStudentScreen();
-  const current = areaOf(screenNamed(useRoute().parameters.host ?? screen.name));
+  const { parameters } = useRoute();
+  // A lecture that came as a link is read by students, who are in none of the areas.
+  const current = parameters.lecture === undefined ? areaOf(screenNamed(parameters.host ?? screen.name)) : undefined;
   // In the laboratory, the run of a graded lesson would play on to its answers.
   const isWithheld = (name: string): boolean => isStudent && (name === 'teach' || (name === LAB_SCREEN.name && screen.showsRun));
   return (

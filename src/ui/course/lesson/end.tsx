@@ -53,7 +53,7 @@ export function End({ run }: { readonly run: OpenRun }) {
       <Next>
         {next !== undefined && (
           <Button kind="strong" onClick={next.open}>
-            {next.title}
+            {of.host?.place === undefined ? next.title : course.figure.next}
           </Button>
         )}
         {place !== undefined ? (

@@ -6,11 +6,13 @@ import { Random } from '#raft';
 import { changesFor } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { openTestSession } from '#testkit/session/session';
-import { EN } from '#view/text';
+import { EN, fetchChinese } from '#view/text';
 import { openCompared, scenarioOf } from '../../compare/comparison.testkit.ts';
 import { expectOutcomeOf, played } from './lesson-of-link.testkit.ts';
 import { lessonOfLink } from './lesson-of-link.ts';
+import { isPrediction } from './lesson-scene.ts';
 
+const ZH = await fetchChinese();
 const RUNS_PER_KIND = sampleSize(20, 3);
 const HARMS_WANTED = sampleSize(12, 3);
 
@@ -27,6 +29,7 @@ function randomCommand(random, session) {
     { type: health === 'up' ? 'crash' : 'restart', node },
     { type: 'partition', groups: [[leader], nodes.map(({ id }) => id).filter((id) => id !== leader)] },
     { type: 'heal-all' },
+    { type: 'cut', from: node, to: (node % nodes.length) + 1, both: true },
     ...(manual === undefined ? [] : [{ type: 'timeout', node }, { type: 'timeout', node }, { type: 'drop-all' }]),
   ];
   return commands[random.below(commands.length)];
@@ -55,6 +58,15 @@ const KINDS = {
   regions: (session) => session.openLink('#two-regions?step=120'),
 };
 
+function expectStory(steps, link) {
+  expect(
+    steps.map(({ frame }) => frame),
+    link,
+  ).toEqual([...new Set(steps.map(({ frame }) => frame))].sort((a, b) => a - b));
+  for (const { name, note } of steps)
+    expect(`${name} ${note}`, link).not.toMatch(/This follows|(?<!“)(?:Cut \d|Crash node|Write x)|undefined|[\uFDD0\uFDD1]/);
+}
+
 const CASES = Object.keys(KINDS).flatMap((kind) => (/Raft|logs/.test(kind) ? ['timed', 'Manual'] : ['timed']).map((mode) => [kind, mode]));
 
 test.each(CASES)('%s, %s', async (kind, mode) => {
@@ -67,9 +79,12 @@ test.each(CASES)('%s, %s', async (kind, mode) => {
     await KINDS[kind](session, seed);
     await playAtRandom(session, random, { isManual: mode === 'Manual', commands: 2 + random.below(5) });
     const link = await session.share();
-    const lesson = await lessonOfLink(link, EN);
+    const lesson = await lessonOfLink(link, seed % 3 === 0 ? ZH : EN);
     expect(lesson, link).toHaveProperty('source');
     const { steps, frames, scenario } = played(lesson.source);
+    expectStory(steps, link);
+    // The first slide of a user's own cluster stands at a command, before any outcome.
+    if (/Raft/.test(kind)) expect(isPrediction(steps[0]) || frames[steps[0].frame].event.type === 'command', link).toBe(true);
     expect(scenario.acts, link).toEqual(session.scenario().acts);
     await session.runTo(Math.max(...steps.map(({ frame }) => frame)));
     for (const { frame } of steps) expect(frames[frame].hash, link).toBe(session.frame(frame).hash);
@@ -81,6 +96,9 @@ async function expectLessonOfComparison(link) {
   const lesson = await lessonOfLink(link, EN);
   expect(lesson, link).toHaveProperty('source');
   await expectOutcomeOf(link, lesson.source);
+  const { steps } = played(lesson.source);
+  expectStory(steps, link);
+  expect(steps.at(-1).name, link).not.toContain(' versus ');
 }
 
 test('a timed comparison ends at its harm or its outcomes', async () => {

@@ -49,7 +49,7 @@ test('a lesson has the scenes of the commands, and the title and the view of the
   const { steps, file } = await runOf(
     `https://example.org/flotilla/?lang=en${LINKS.ownRun}&view=space-time&title=${encodeURIComponent(title)}`,
   );
-  expect(steps.length).toBe(2);
+  expect(steps.length).toBe(4);
   expect([file.title, ...new Set(steps.map(({ view }) => view.name))]).toEqual([title, 'space-time']);
 });
 

@@ -3,6 +3,7 @@
 import { useEffect, useRef } from 'react';
 import { type CourseRun, formatView, type LessonStep } from '#scenario';
 import type { Scene } from '#view/step';
+import { SET_UP_QUESTIONS } from '#view/text';
 import { useKeepsLogsHidden } from '../../playback/free-play/show-logs.tsx';
 import { useSession } from '../../session-context.tsx';
 import { endViewChoice } from '../../stage/follow-scenes.ts';
@@ -18,6 +19,11 @@ interface ShownStep {
   readonly isMoving?: boolean;
   /** The step's question can be answered on the stage. */
   readonly isAsked?: boolean | undefined;
+}
+
+/** True if a scene is a set-up, which asks the class what will happen. The stage must then not forecast it. */
+export function isPrediction(step: Partial<LessonStep> | undefined): boolean {
+  return SET_UP_QUESTIONS.some((question) => step?.note?.endsWith(question));
 }
 
 type StepScene = Pick<StageScene, 'view' | 'inside' | 'subject' | 'isGuided' | 'needsLogs'>;
@@ -72,6 +78,6 @@ export function useLessonOnStage(position: LessonPosition | undefined): void {
     ...useStepScene({ step: isFreePlay ? {} : step, scenes, isAsked: position?.isAsked }),
     // Free play shows everything but hidden logs, whose appearance would move the ring.
     hidden: isFreePlay ? hidden.filter((name) => name === 'logs' && keepsLogsHidden) : hidden,
-    isAsking: !isFreePlay && position?.step?.question !== undefined,
+    isAsking: !isFreePlay && (position?.step?.question !== undefined || isPrediction(position?.step)),
   });
 }

@@ -30,7 +30,7 @@ import { useComparison } from '../../state/comparison.ts';
 import { type SlideLayout, type StageScene, stageScene, WithScene } from '../../state/stage-scene.ts';
 import { useMarkFilter, useStep } from '../../state/step.ts';
 import { DecisionPicture } from '../decision/board.tsx';
-import { useStepScene } from '../lesson/lesson-scene.ts';
+import { isPrediction, useStepScene } from '../lesson/lesson-scene.ts';
 import { slideLayoutOf } from './slide-layout.ts';
 import styles from './slides.module.css';
 
@@ -106,7 +106,7 @@ export function useOwnSession(opening: Opening | undefined): Session | undefined
 /** Returns the scene of a still. `hidesAnswer` applies if it has a question. */
 export function useStillScene({ step, scenes, hidden, layout, secondPoints }: Still, hidesAnswer: boolean): Partial<StageScene> {
   usePointsIn(useComparison()?.comparison.sessions[1], secondPoints);
-  const isAsking = hidesAnswer && step.question !== undefined;
+  const isAsking = hidesAnswer && (step.question !== undefined || isPrediction(step));
   return { ...useStepScene({ step, scenes }), hidden, isAsking, slide: layout, isLesson: true, isWatched: true };
 }
 

@@ -3,13 +3,15 @@ import type { FrameNumber } from '#sim';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { NarratedRun } from '../run.ts';
 import { type CommandScene, commandScenesOf } from './command-scenes.ts';
-import { commandsText } from './commands-text.ts';
+import { commandSentences } from './situation.ts';
 
-const ANNOUNCED_COMMANDS = 2;
+/** A headline has room for two sentences of this many letters together. */
+const LONGEST_ANNOUNCEMENT = 80;
 
-/** Returns a headline such as "Next: Crash node 1". */
+/** Returns a headline such as "Next: The leader, node 1, crashes." */
 export function announcementOf(run: NarratedRun, { commands }: CommandScene, text: Catalogue): string {
-  return text.story.state.nextScene(commandsText(run, commands, text, ANNOUNCED_COMMANDS));
+  const [two, one] = [2, 1].map((most) => text.screen.sentences(commandSentences(run, commands, text, most))) as [string, string];
+  return text.story.state.nextScene(two.length <= LONGEST_ANNOUNCEMENT ? two : one);
 }
 
 /** Returns the scene of the user's first command, if that is the next scene after the step. */

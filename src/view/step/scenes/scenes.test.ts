@@ -86,7 +86,7 @@ test('playback tells a split vote although a voter is away', () => {
 test('the routine step before the first command announces that command, and marks no message', () => {
   const step = stepAt(DEMONSTRATIONS['third-node-down'](), 58);
   const { headline, reason } = step.sentences(EN);
-  expect([headline.text, reason.text]).toEqual(['Next: Crash nodes 1 and 2, write x=7 at node 3', 'Node 3 is the leader.']);
+  expect([headline.text, reason.text]).toEqual(['Next: Nodes 1 and 2 crash. A client sends x=7 to node 3.', 'Node 3 is the leader.']);
   expect([...marksOf(step.marks, 'cause'), ...marksOf(step.marks, 'halo')]).toEqual([]);
 });
 

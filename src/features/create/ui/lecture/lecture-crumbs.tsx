@@ -8,5 +8,7 @@ import type { LectureDeck } from './lecture-parts.ts';
 export function LectureCrumbs({ deck, children }: { readonly deck?: LectureDeck; readonly children?: ReactNode }): ReactNode {
   const { teach, lecture } = useWords(CREATE_WORDS).create;
   const overview = deck === undefined ? [] : [{ title: lecture.label, to: { screen: 'lecture', parameters: deck.parameters } }];
-  return <Crumbs parents={[{ title: teach, to: { screen: 'teach' } }, ...overview]}>{children ?? lecture.label}</Crumbs>;
+  // A student who has received the lecture did not come from Teach.
+  const area = deck?.parameters.lecture === undefined ? [{ title: teach, to: { screen: 'teach' } }] : [];
+  return <Crumbs parents={[...area, ...overview]}>{children ?? lecture.label}</Crumbs>;
 }

@@ -4,14 +4,15 @@ import { createPortal } from 'react-dom';
 import { create } from 'zustand';
 import { placeAt } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
-import { usePartRun } from '#ui/kit/lesson.ts';
+import { isPrediction, usePartRun } from '#ui/kit/lesson.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
 import { type DeckPart, type Drawn, lessonStill, RunPicture, StillStage, TextSlide, useDrawing, useExperiments } from '#ui/kit/slides.ts';
+import { useText } from '#ui/session-context.tsx';
 import { ICONS } from '../icons.ts';
 import paper from './handout.module.css';
 import { imageAddress } from './handout-figure.tsx';
 import styles from './lecture.module.css';
-import { previewScene, slidePreview } from './part-preview.ts';
+import { firstSentence, previewScene, slidePreview } from './part-preview.ts';
 
 export function PartPicture({ part }: { readonly part: DeckPart }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
@@ -74,10 +75,12 @@ function useTurn(isWaiting: boolean): boolean {
 function LessonPicture({ source }: { readonly source: string }): ReactNode {
   const { key, drawn, onDrawn } = useDrawing(source, useRef(null), false);
   const hasTurn = useTurn(drawn === undefined);
+  const { language } = useText();
+  const sentence = useMemo(() => firstSentence(source, language), [source, language]);
   if (drawn?.image !== undefined) return <img src={drawn.image} alt="" />;
   return (
     <span aria-busy={drawn === undefined}>
-      <Icon name="cluster" size={32} />
+      {sentence === '' ? <Icon name="cluster" size={32} /> : <span className={styles.standIn}>{sentence}</span>}
       {hasTurn && <LessonEasel key={key} source={source} onDrawn={onDrawn} />}
     </span>
   );
@@ -86,7 +89,10 @@ function LessonPicture({ source }: { readonly source: string }): ReactNode {
 function LessonEasel({ source, onDrawn }: { readonly source: string; readonly onDrawn: (drawn: Drawn) => void }): ReactNode {
   // The cluster identifies a part better than a decision board, whichever question the part asks.
   const { run, failure } = usePartRun({ source, edition: '1.7' });
-  const still = useMemo(() => (run?.steps.length ? lessonStill(run, placeAt(previewScene(run.steps))) : undefined), [run]);
+  const still = useMemo(
+    () => (run?.steps.length ? lessonStill(run, placeAt(isPrediction(run.steps[0]) ? 0 : previewScene(run.steps))) : undefined),
+    [run],
+  );
   const onPicture = useCallback(
     async (picture: Picture | undefined) => onDrawn({ image: picture && (await imageAddress(picture)), fragment: undefined }),
     [onDrawn],

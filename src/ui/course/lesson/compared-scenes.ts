@@ -1,0 +1,113 @@
+/** The scenes of the lesson that is made from a comparison: its set-up, and its result. It moves the session's playhead. */
+import { BOOKMARKS_KEPT, type Bookmark } from '#scenario';
+import { lastBoot, lastCommonFrame, type Session } from '#session';
+import { type FrameNumber, followsRaft, mapPair, type Pair } from '#sim';
+import type { ComparedOutcome } from '#view/compare';
+import { commandScenesOf, type NarratedRun, type RowStory, rowStory, sceneRows, stateSentences } from '#view/step';
+import type { Catalogue } from '#view/text';
+import { comparisonFor } from '../../compare/controller.ts';
+import { outcomeHeadline, ruleHeadline } from '../../compare/headline.ts';
+import { outcomeFrames, outcomesAt } from '../../compare/outcomes.ts';
+import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
+import { comparisonState, cursorOf, type OpenComparison } from '../../state/comparison.ts';
+import { sideTitles } from '../../state/side-titles.ts';
+import { narratedRun } from '../../state/step.ts';
+import { fitsHeading, setUpScene } from './story-scenes.ts';
+
+/** The last scene is the harm or the outcomes. The scenes of a preset describe only its first run, so only bookmarks precede it. */
+export async function comparedScenes(session: Session, text: Catalogue): Promise<readonly Bookmark[]> {
+  const comparison = await comparisonFor(session, text);
+  await session.idle();
+  const { open } = comparisonState.get(session);
+  if (open === undefined) return [];
+  const shown = (): Pair<FrameNumber> => mapPair(comparison.sessions, cursorOf);
+  const isAtHarm = comparison.harm()?.frames.join() === shown().join();
+  const isAtOutcome = open.rule === undefined && outcomeFrames(comparison) !== undefined;
+  if (!isAtHarm && !isAtOutcome) await comparison.showOutcome();
+  const [first, second] = shown();
+  const words = withinLimits(resultText(open, shown(), text));
+  // A scene names a step of the first run alone. If the second is further than that step implies, the next step covers it.
+  const { versusStep, bookmarks } = session.store.getState();
+  if (versusStep !== null && second > open.alignment.settledPairAt(0, first)[1]) await session.runTo(first + 1);
+  // The bookmarks must not crowd out the scene for which the runs are compared.
+  const earlier = bookmarks.filter(({ frame }) => frame < first).slice(0, BOOKMARKS_KEPT - 1);
+  const isTold = earlier.length > 0 || open.rule !== undefined;
+  return [...(isTold ? earlier : setUpOf(open, first, text)), { frame: cursorOf(session), ...words }];
+}
+
+/** Returns undefined if the session has no comparison. */
+export function comparedTitle(session: Session, text: Catalogue): string | undefined {
+  const { open } = comparisonState.get(session);
+  if (open === undefined) return undefined;
+  const labels = sideLabels(open, text);
+  const changedSide = labels.indexOf(text.situation.changed);
+  const ofChange = sideTitles(text, open.versus, open.comparison.sessions)[changedSide]?.split(' · ').at(-1);
+  return open.rule?.[text.language].title ?? ofChange ?? text.compare.slideName(...labels);
+}
+
+/** Where both runs get the same commands, the set-up is that of the first open question. Otherwise it stands where their commands part. */
+function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): readonly Bookmark[] {
+  const [session, second] = open.comparison.sessions;
+  const scenario = session.scenario();
+  const run = { ...narratedRun(session), scenes: [], ownCommands: { after: 0, acts: () => scenario.acts, head: () => outcome } };
+  const hasSameCommands = open.versus.type === 'options';
+  const story = hasSameCommands ? openStory(run, outcome, text) : undefined;
+  const parting = hasSameCommands ? 0 : lastCommonFrame(scenario, second.scenario());
+  const frame = Math.max(story?.setUp ?? parting, lastBoot(scenario));
+  if (frame >= outcome) return [];
+  // The slide shows both runs, so it says only what holds in both.
+  const inSecond = stateSentences(narratedRun(second), open.alignment.settledPairAt(0, frame)[1], text);
+  const holds = (sentence: string): boolean => inSecond.includes(sentence);
+  const { whichDiffers: question, twoRuns: fallback } = text.situation;
+  const { title } = session.store.getState();
+  if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, holds }, text), frame }];
+  const difference = text.situation.compared(...sideLabels(open, text));
+  const note = text.screen.sentences([...stateSentences(run, frame, text).filter(holds), difference]);
+  return [{ frame, ...withinLimits({ name: title || fallback, note }, question) }];
+}
+
+function openStory(run: NarratedRun, outcome: FrameNumber, text: Catalogue): RowStory | undefined {
+  const stories = sceneRows(run, commandScenesOf(run)?.all() ?? [], outcome, text).map((row) => rowStory(run, row, outcome));
+  const possible = stories.filter(({ setUp, isPreparation }, at) => setUp !== undefined && !(isPreparation && at < stories.length - 1));
+  return possible.find(({ isOpen }) => isOpen) ?? possible.at(-1);
+}
+
+/** The stage has the full titles of both sides, so a slide names only what tells them apart. */
+function sideLabels({ versus, comparison: { sessions } }: OpenComparison, text: Catalogue): Pair<string> {
+  const parts = mapPair(sideTitles(text, versus, sessions, true), (title) => title.split(' · '));
+  return mapPair(sessions, (session, side) => {
+    const other = side === 0 ? 1 : 0;
+    if (!followsRaft(session.setup()) && followsRaft(sessions[other].setup())) return text.situation.changed;
+    const own = parts[side].filter((part) => !parts[other].includes(part));
+    return (own.length > 0 ? own : parts[side]).join(' · ');
+  });
+}
+
+function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): SlideText {
+  const { sentences } = text.screen;
+  if (open.rule !== undefined) {
+    const { text: consequence, detail } = ruleHeadline(open.rule, undefined, true, text);
+    return { name: open.rule[text.language].title, note: sentences([consequence, detail]) };
+  }
+  const outcome = outcomesAt(open, frames, text);
+  const labels = sideLabels(open, text);
+  const { text: headline, detail } = outcomeHeadline(open, outcome, labels, text);
+  if (outcome.contrast === undefined && outcome.remark?.type !== 'inconclusive') return sharedResult(outcome, labels, headline, text);
+  // The second run is the one that the lecturer has changed, so its result is the news.
+  if (detail.startsWith(labels[1]) && fitsHeading(detail)) return { name: detail, note: headline };
+  if (fitsHeading(headline)) return { name: headline, note: detail };
+  return { name: outcome.contrast === undefined ? text.compare.label : text.situation.differ, note: sentences([headline, detail]) };
+}
+
+/** Says what both runs did. Their headlines can still differ in a detail, such as which node has won. */
+function sharedResult({ headlines }: ComparedOutcome, labels: Pair<string>, remark: string, text: Catalogue): SlideText {
+  const { situation: words, screen, compare } = text;
+  const both = words.inBoth(headlines[0].text);
+  if (headlines[0].text === headlines[1].text) {
+    return fitsHeading(both) ? { name: both, note: remark } : { name: words.alike, note: screen.sentences([both, remark]) };
+  }
+  return {
+    name: words.alike,
+    note: screen.sentences([...mapPair(headlines, (each, side) => compare.inRun(labels[side], each.text)), remark]),
+  };
+}

@@ -1,0 +1,13 @@
+/** Runs about partial networks. */
+export const NETWORKS = {
+  'half-connected':
+    '#v1/lY7LDoIwEEV_xcx6FvYFoWvjL7ggLCoiNCht2mJiSP_dSdhoAgu3955zZxaYQIM6vFzqQgSECJpzVR4LJniB0IJeINl2jBdj09mFk40j6BTmDsE8ehdsGp404Y3vAmQKQde1QrLevqOiNU9vbD_R9uRulIiMTDJWVQ3WSnyBcyLmHhzNSYTkQCuEq0vDei-jqEqpStLYtsVWS_5Y-7j4D2dbP-3jfBNv8gc?step=762',
+  'with-prevote':
+    '#v1/lY7LDoIwEEV_xcx6FvYFoWvjL7ggLCoiNCht2mJiSP_dSdhoAgu3955zZxaYQIM6vFzqQgSECJpzVR4LJniB0IJeINl2jBdj09mFk40j6BTmDsE8ehdsGp404Y3vAmQKQde1QrLevqOiNU9vbD_R9uRulIiMTDJWVQ3WSnyBcyLmHhzNSYTkQCuEq0vDei-jqEqpStLYtsVWS_5Y-7j4D2dbP-3jfBNv8gc?title=1%2E%20Two%20half-connected%20nodes%20keep%20deposing%20the%20leader&versus=algorithm+etcd%3B+prevote+on&step=762',
+  'changed-rule':
+    '#v1/dY47C8IwFEb_inxzhsQ2LWQWdxcdSocYoy2lTclDkJL_7gUfdND1nMP97oIJCnJzd9H6AIYAJaqy5rwQomYwUAtmb4_koaJPllhnzXBIzqfxg2JvhnDSfdw7v-vD8OKZQUM1jWQL4mOmAzB6nHV_m2hpchciZWai4oLLljXVdhV6HbpvJTNpsbIpkrt6Rx8Imnd0iOHsYvde_p8XP_M2PwE?versus=brokenRules+M35&step=93&versus-step=96',
+  'stale-hub':
+    '#v1/tZLBTsMwDIZfBfnsAx2ttOUGDHgEDlUOWfG6aGldJe4QqvLuuEXABQQS42b9_v_PluUJejDw4E_UXwRuEyAkMAVCA2YC8c0xPTov9xy3Ph3BSBwJoZ39YOoJgttRUMK1BqmX6CktulDslJMtvpcIJxYCc6ls7jovS_nEzwrau5Ao4yfu5hsc_pl8-2_k7XlPcHfeRdXrQsvRy0EDMLiBImQVFV5XM_RloKURxYvnXse3kcdhnl5fWawLXGGJlbUZi_V6U24W7SPYjKKRfWTFr3QxBlMi7FgOb1-Tf7RXv7SXX9ptfgU?view=cluster&step=332',
+  chain:
+    '#v1/TY2xDoIwFEV_xdy5gxQE7Gz8BQfCULFCg7RN-zAxpP_uizq4nntyzwYHhXL39GRigkCCOrbVoamkbAUGqA2_TZUCZIc5XbSls48nm2YoiqsR0I_RR0vTwmdBBxORGUJ1XSk20CsYHga9BG1HxxXnb0xkFrJo6rroRVfs_8SV2LlHz3eSo_7Tvnqavr3c9_kN?step=487',
+};
