@@ -65,7 +65,7 @@ export const LIVENESS_CHECKS = [
   ],
   [
     'liveness.noLeaderLasts',
-    `no leader can last: whoever leads, ${ONE_OF} cannot hear it, times out, and forces an election`,
+    `no leader can last: whichever node leads, ${ONE_OF} cannot hear it, times out, and forces an election`,
     (run, ids) => {
       const mayCommit = (leader) =>
         2 * run.last.nodes.filter((node) => exchanges(run, leader, node, 'MsgApp')).length > run.last.nodes.length;
@@ -108,7 +108,7 @@ export const LIVENESS_CHECKS = [
   ],
   [
     'outcome.noVoteLeft',
-    'no other vote is on its way, so a node must time out again',
+    'no other vote is in flight, so a node must time out again',
     ({ last }) => {
       const term = Math.max(...last.nodes.map((node) => node.term));
       return !last.flights.some(({ status, message }) => status !== 'lost' && message.term === term && message.type.startsWith('MsgVote'));

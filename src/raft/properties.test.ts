@@ -90,7 +90,7 @@ class World {
     }
   }
 
-  /** Whoever leads is asked to change the members, if that is possible. */
+  /** Whichever node leads is asked to change the members, if that is possible. */
   private change(pick: number): void {
     const change = changeOf(pick, this.nodes.length);
     for (const node of this.nodes.filter(({ raw }) => raw.state === 'StateLeader')) {

@@ -39,7 +39,7 @@ test('the leader’s empty entry and an ordinary command have different glyphs',
   expect(cellsOf(world.head, leader).map((cell) => cell.type === 'entry' && cell.glyph)).toEqual(['empty', 'none']);
 });
 
-test('rows stand in node order, whoever leads; what a node does not have yet is a gap in its row', () => {
+test('rows stand in node order, whichever node leads; what a node does not have yet is a gap in its row', () => {
   const { world, leader } = settledRun();
   world.act({ type: 'request', node: leader, op: put });
   const rows = rowsOf(world.head);

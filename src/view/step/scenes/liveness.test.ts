@@ -37,7 +37,7 @@ function captionsOf(run, text = EN) {
   return results.map(({ headline, reason, furtherNews }) => [headline, reason, furtherNews].filter(Boolean).join(' '));
 }
 
-const NO_LEADER_LASTS = 'No leader can last: whoever leads, node 4 or node 5 cannot hear it, times out, and forces an election.';
+const NO_LEADER_LASTS = 'No leader can last: whichever node leads, node 4 or node 5 cannot hear it, times out, and forces an election.';
 
 test.each([
   ['stale-hub', 'No leader can be elected.', 'Only node 1 reaches a majority, and its log is behind those of nodes 2 and 5.'],

@@ -43,7 +43,7 @@ const status: Handler = function* (client, body) {
 
 const NO_LEADER_GIVEN: EtcdError = { code: 'Unknown', text: '"leader" field must be provided' };
 
-/** A call by whoever leads, who must say so. */
+/** A call by whichever node leads, who must say so. */
 function ofLeader(handle: Handler): Handler {
   return (client, body) => (typeof body === 'object' && body !== null && 'leader' in body ? handle(client, body) : refuse(NO_LEADER_GIVEN));
 }
