@@ -52,7 +52,7 @@ test('a rule shows its purpose, its count and its last effect, and is found by a
   await expect(vote.getByRole('button', { name: `Show step ${last}: A node votes once in a term` })).toHaveCount(0);
 
   const find = page.getByRole('searchbox', { name: 'Find a rule' });
-  await find.fill('lost its quorum');
+  await find.fill('M35');
   await expect(page.getByRole('listitem', { name: 'CheckQuorum: step down without replies' })).toBeVisible();
   await expect(rule(page, 'A node votes once in a term')).toHaveCount(0);
   await find.fill('zzz');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readScenarioFile } from '#scenario';
 import { DEFAULT_SETUP } from '#sim';
+import { Cluster } from './cluster.ts';
 import { describeProblem } from './scenario.ts';
 
 const problemOf = (...lines) => readScenarioFile(['scenario: x\ncluster:', ...lines].join('\n  ')).problems[0];
@@ -31,4 +32,15 @@ test('no option is refused without a reason', () => {
     for (const value of ['9999999999', 'x'])
       expect(describeProblem(problemOf(`${option}: ${value}`))).not.toMatch(/Invalid value|undefined|NaN/);
   }
+});
+
+test.each([
+  { algorithm: 'paper', leaderStickiness: 'on' },
+  { etcd: 'on', leaderStickiness: 'on' },
+  { raftexample: 'on', leaderStickiness: 'on' },
+  { checkQuorum: 'on', leaderStickiness: 'off' },
+])('files and the library refuse %j', (options) => {
+  const lines = Object.entries(options).map(([name, value]) => `  ${name}: ${value}\n`);
+  expect(readScenarioFile(`scenario: test\ncluster:\n${lines.join('')}`).problems).toMatchObject([{ line: 4, found: 'leaderStickiness' }]);
+  expect(() => new Cluster(options)).toThrow(/leaderStickiness/);
 });

@@ -1,9 +1,8 @@
 /** Comparisons and switches that show how a cluster gets out of a deadlock. */
 import { expect, test } from 'vitest';
-import { presetScenario, readScenarioFile, readVersus } from '#scenario';
+import { presetScenario, readVersus } from '#scenario';
 import { leaderOf, NEW_CLUSTER } from '#sim';
 import { EN } from '#view/text';
-import { Cluster } from '../../library/cluster.ts';
 import { withElectionOption } from '../state/election-options.ts';
 import { sideTitles } from '../state/side-titles.ts';
 import { choicesFor } from './choices.ts';
@@ -60,15 +59,4 @@ test('stickiness is absent when it is off, and lease reads end with CheckQuorum'
   expect(withElectionOption({ ...NEW_CLUSTER, leaderStickiness: true }, 'leaderStickiness', false)).toStrictEqual(NEW_CLUSTER);
   expect(withElectionOption({ ...NEW_CLUSTER, checkQuorum: true, leaseReads: true }, 'checkQuorum', false)).toStrictEqual(NEW_CLUSTER);
   expect(scenarioOf([], ['leaderStickiness: off']).cluster).toStrictEqual(NEW_CLUSTER);
-});
-
-test.each([
-  { algorithm: 'paper', leaderStickiness: 'on' },
-  { etcd: 'on', leaderStickiness: 'on' },
-  { raftexample: 'on', leaderStickiness: 'on' },
-  { checkQuorum: 'on', leaderStickiness: 'off' },
-])('files and the library refuse %j', (options) => {
-  const lines = Object.entries(options).map(([name, value]) => `  ${name}: ${value}\n`);
-  expect(readScenarioFile(`scenario: test\ncluster:\n${lines.join('')}`).problems).toMatchObject([{ line: 4, found: 'leaderStickiness' }]);
-  expect(() => new Cluster(options)).toThrow(/leaderStickiness/);
 });

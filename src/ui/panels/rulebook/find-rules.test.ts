@@ -17,7 +17,7 @@ test.each([
   ['mayVote', 'mayVote'],
   ['m31', 'mayAutoLeave'],
   ['14370', 'countedMatch'],
-  ['lost its quorum', 'mayStayLeader'],
+  ['M35', 'mayStayLeader'],
 ])('“%s” finds only %s', (query, rule) => {
   expect(found(query)).toEqual([rule]);
 });
