@@ -23,20 +23,22 @@ const OUTLINE = [
   ['tools', ['mermaid', 'shiviz', 'tables']],
 ] as const;
 
-const FEATURE_JOBS = features().list.flatMap(({ id, view, exportJob }) =>
-  view && exportJob ? [{ id, view: view.name, title: exportJob.title, Body: lazy(exportJob.load) }] : [],
-);
+const FEATURE_JOBS = features().all.flatMap(({ id, exportJob }) => {
+  const view = features().list.find((feature) => feature.id === id)?.view?.name;
+  return exportJob ? [{ id, view, title: exportJob.title, Body: lazy(exportJob.load) }] : [];
+});
 
 /** `part` names the job to begin with. */
 export function ExportDialog({ onClose, part }: DialogProps): ReactNode {
   const { exports: words, language } = useWords(EXPORT_WORDS);
   const session = useSession();
   const setup = useSetup();
-  const featureJobs = FEATURE_JOBS.filter(({ view }) => isViewAvailable(view, setup));
-  const featureItems = featureJobs.map(({ id, title }) => ({ id, title: title[language] }));
+  const featureJobs = FEATURE_JOBS.filter(({ view }) => view === undefined || isViewAvailable(view, setup));
+  // The job of a view is for the tools of that kind of cluster.
+  const featureItems = featureJobs.map(({ id, title, view }) => ({ id, title: title[language], group: view === undefined ? 'show' : 'tools' }));
   const outline = OUTLINE.map(([group, jobs]) => ({
     title: words.groups[group],
-    items: [...jobs.map((id) => ({ id, title: words.tabs[id] })), ...(group === 'tools' ? featureItems : [])],
+    items: [...jobs.map((id) => ({ id, title: words.tabs[id] })), ...featureItems.filter((item) => item.group === group)],
   }));
   const [job, setJob] = useState(outline.flatMap(({ items }) => items).find(({ id }) => id === part)?.id ?? 'picture');
   // Once the file's editor has opened, it stays mounted, so that its edits survive a look at another job.

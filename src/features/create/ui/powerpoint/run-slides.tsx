@@ -1,0 +1,46 @@
+/** The job of Export that downloads the open run's story for PowerPoint. */
+import { type ReactNode, useCallback, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useWords } from '#ui/feature-text.ts';
+import { LocalAddress } from '#ui/kit/links.ts';
+import { Note, Row } from '#ui/kit/pages.ts';
+import { useSession } from '#ui/session-context.tsx';
+import { CREATE_WORDS } from '../../text/index.ts';
+import { AddingLink } from '../lecture/adding-link.tsx';
+import paper from '../lecture/handout.module.css';
+import { HandoutLesson, type SlideSource } from '../lecture/handout-lesson.tsx';
+import { useLightTheme } from '../lecture/light-theme.ts';
+import { type Part, sourceOf } from '../lecture/lecture.ts';
+import { partTitle } from '../lecture/lecture-parts.ts';
+import { PowerPointButton } from './powerpoint-button.tsx';
+
+export function RunSlides(): ReactNode {
+  const session = useSession();
+  const text = useWords(CREATE_WORDS);
+  const { powerPoint: words } = text.create.lecture;
+  const [part, setPart] = useState<Part>();
+  const [slides, setSlides] = useState<SlideSource>();
+  const onDone = useCallback((_position: number, source: SlideSource) => setSlides(() => source), []);
+  const source = part && sourceOf(part);
+  const title = part === undefined ? '' : partTitle(text, part);
+  const isDrawing = source !== undefined && slides === undefined;
+  useLightTheme(isDrawing);
+  return (
+    <section className={paper.job} aria-label={words.download}>
+      <p>{words.about}</p>
+      <AddingLink link={async () => (await session.share()) ?? ''} onMade={({ parts }) => setPart(parts[0])} />
+      {isDrawing && <Note role="status">{words.drawing}</Note>}
+      <Row>
+        <PowerPointButton kind="strong" title={title} slides={slides && (() => slides(title, true))} />
+      </Row>
+      <LocalAddress />
+      {source !== undefined &&
+        createPortal(
+          <div className={paper.easel} aria-hidden="true">
+            <HandoutLesson source={source} edition="1.7" partFragment={undefined} position={0} hasAnswers onDone={onDone} />
+          </div>,
+          document.body,
+        )}
+    </section>
+  );
+}
