@@ -9,7 +9,8 @@ import { header } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 const TITLE = '<b>选举</b> & "votes" =1+1';
-const LESSON = 'scenario: Votes\nsteps:\n  at 10ms: scene "Waiting <a:t>": Nobody leads.\n  ask "Who will lead?": leader\n  when leader: scene "Elected": It has won.\n';
+const LESSON =
+  'scenario: Votes\nsteps:\n  at 10ms: scene "Waiting <a:t>": Nobody leads.\n  ask "Who will lead?": nodes[n].role == "leader"\n  when leader: scene "Elected": It has won.\n';
 
 /** Downloads the file, checks its package, and returns the text of its slides and of its notes. */
 async function download(page, context) {

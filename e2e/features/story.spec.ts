@@ -56,7 +56,7 @@ test('a student sees the scene of a decision before its question', async ({ page
     '  when leader: scene "Afterwards"',
   ].join('\n');
   await page.goto(`./#lesson/v1/${await deflate(source)}`);
-  await expect(heading(page)).toHaveText('Node 1 campaigns');
+  await expect(heading(page).last()).toHaveText('Node 1 campaigns');
   await button(page, 'Start').click();
-  await expect(heading(page).first()).toHaveText('What does node 2 do?');
+  await expect(page.getByRole('heading', { name: 'What does node 2 do?' })).toBeVisible();
 });

@@ -35,7 +35,11 @@ export function ExportDialog({ onClose, part }: DialogProps): ReactNode {
   const setup = useSetup();
   const featureJobs = FEATURE_JOBS.filter(({ view }) => view === undefined || isViewAvailable(view, setup));
   // The job of a view is for the tools of that kind of cluster.
-  const featureItems = featureJobs.map(({ id, title, view }) => ({ id, title: title[language], group: view === undefined ? 'show' : 'tools' }));
+  const featureItems = featureJobs.map(({ id, title, view }) => ({
+    id,
+    title: title[language],
+    group: view === undefined ? 'show' : 'tools',
+  }));
   const outline = OUTLINE.map(([group, jobs]) => ({
     title: words.groups[group],
     items: [...jobs.map((id) => ({ id, title: words.tabs[id] })), ...featureItems.filter((item) => item.group === group)],

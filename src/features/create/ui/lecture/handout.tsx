@@ -8,17 +8,17 @@ import { LocalAddress } from '#ui/kit/links.ts';
 import { Note, Page, Row } from '#ui/kit/pages.ts';
 import { type DeckPart, takePictures, useAreDrawnForPaper } from '#ui/kit/slides.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
-import paper from './handout.module.css';
-import { HandoutExperiment } from './handout-experiment.tsx';
-import { HandoutLesson, type SlideSource } from './handout-lesson.tsx';
-import { useLightTheme } from './light-theme.ts';
 import { PowerPointButton } from '../powerpoint/powerpoint-button.tsx';
 import type { Slide } from '../powerpoint/slide.ts';
 import { textSlides } from '../powerpoint/text-slides.ts';
+import paper from './handout.module.css';
+import { HandoutExperiment } from './handout-experiment.tsx';
+import { HandoutLesson, type SlideSource } from './handout-lesson.tsx';
 import { HandoutSlide } from './handout-slide.tsx';
 import { HandoutStories, storyPictureNames } from './handout-stories.tsx';
 import { LectureCrumbs } from './lecture-crumbs.tsx';
 import type { LectureDeck } from './lecture-parts.ts';
+import { useLightTheme } from './light-theme.ts';
 
 interface Shown {
   readonly answers: boolean;
@@ -59,7 +59,13 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
         {illustrated.length > 0 && <LocalAddress />}
       </div>
       {drawing !== undefined && <p role="status">{words.handout.drawing(drawing, deck.parts.length - 1)}</p>}
-      <article ref={article} className={paper.handout} data-density="dense" aria-label={words.handout.title} aria-busy={drawing !== undefined}>
+      <article
+        ref={article}
+        className={paper.handout}
+        data-density="dense"
+        aria-label={words.handout.title}
+        aria-busy={drawing !== undefined}
+      >
         {deck.parts.slice(0, (drawing ?? deck.parts.length) + 1).map((part, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place.
           <HandoutPart key={position} deck={deck} part={part} position={position} shown={shown} onDone={onDone} />
@@ -113,11 +119,7 @@ function HandoutPart({ deck, part, position, shown, onDone }: HandoutPartProps):
       )}
       {part.type === 'experiment' && <HandoutExperiment experiment={part.experiment} position={position} onDone={onDone} />}
       <HandoutStories part={part} />
-      {shown.notes && part.notes !== '' && (
-        <p className={paper.notes}>
-          {part.notes}
-        </p>
-      )}
+      {shown.notes && part.notes !== '' && <p className={paper.notes}>{part.notes}</p>}
     </section>
   );
 }

@@ -9,9 +9,9 @@ import { CREATE_WORDS } from '../../text/index.ts';
 import { AddingLink } from '../lecture/adding-link.tsx';
 import paper from '../lecture/handout.module.css';
 import { HandoutLesson, type SlideSource } from '../lecture/handout-lesson.tsx';
-import { useLightTheme } from '../lecture/light-theme.ts';
 import { type Part, sourceOf } from '../lecture/lecture.ts';
 import { partTitle } from '../lecture/lecture-parts.ts';
+import { useLightTheme } from '../lecture/light-theme.ts';
 import { PowerPointButton } from './powerpoint-button.tsx';
 
 export function RunSlides(): ReactNode {

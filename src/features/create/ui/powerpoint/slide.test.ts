@@ -27,10 +27,21 @@ test.each([words(2_000), '选'.repeat(5_000)])('text that is too long continues 
 });
 
 test('without answers, neither a question’s slide nor a later one tells the answer', () => {
-  const source = 'scenario: Votes\nsteps:\n  at 10ms: scene "Waiting": Nobody leads.\n  ask "Who will lead?": leader\n  when leader: scene "Elected": It has won.\n';
+  const source =
+    'scenario: Votes\nsteps:\n  at 10ms: scene "Waiting": Nobody leads.\n  ask "Who will lead?": nodes[n].role == "leader"\n  when leader: scene "Elected": It has won.\n';
   const { run } = runLesson(source, 'en');
   const textOf = (hasAnswers) =>
-    lessonSlides(run, [], { title: 'Votes', hasAnswers }, { ...EN, ...CREATE_WORDS.en }).map(({ title, paragraphs }) => [title, paragraphs.length]);
-  expect(textOf(true)).toEqual([['Waiting', 1], ['Who will lead?', 1], ['Elected', 1]]);
-  expect(textOf(false)).toEqual([['Waiting', 1], ['Who will lead?', 0]]);
+    lessonSlides(run, [], { title: 'Votes', hasAnswers }, { ...EN, ...CREATE_WORDS.en }).map(({ title, paragraphs }) => [
+      title,
+      paragraphs.length,
+    ]);
+  expect(textOf(true)).toEqual([
+    ['Waiting', 1],
+    ['Who will lead?', 1],
+    ['Elected', 1],
+  ]);
+  expect(textOf(false)).toEqual([
+    ['Waiting', 1],
+    ['Who will lead?', 0],
+  ]);
 });
