@@ -20,7 +20,7 @@ const CLIENT = '[data-part="stage"] [data-asked]';
 const DRAWINGS: Record<string, readonly Drawing[]> = {
   ring: [
     ['halo and note: a vote', '#paper-figure-8?step=11&view=cluster', '[data-node][data-acting="true"]'],
-    ['tally: votes', '#paper-figure-8?step=46&view=cluster', '[data-mark="votes"]'],
+    ['tally: votes', '#paper-figure-8?step=46&view=cluster', '[data-part="stage"] [data-tally]'],
     ['countdown: a quorum check', '#lease-drift?step=55&view=cluster', '[data-mark="quorum"]'],
     ['request: waiting', '#read-index?step=47&view=cluster', CLIENT],
     ['request: stale', '#lease-drift?step=92&view=cluster', CLIENT],
