@@ -53,7 +53,7 @@ test('a candidate’s tally appears once', async () => {
 });
 
 test('given logs have their names at the nodes, and keep one ring although their default view is logs', async () => {
-  const logs = 'algorithm: paper\nlogs:\n  1 (A): 1\n  2 (B): 1 1\n  3 (C): 1 1\n  4 (D): 1';
+  const logs = 'jitter: 0ms\nlogs:\n  1 (A): 1\n  2 (B): 1 1\n  3 (C): 1 1\n  4 (D): 1';
   const { scenario, last } = played('  at 30ms: partition 1 2 | 1 3 | 4\n', logs);
   const stage = await mountStage(LAPTOP, scenario, { frame: last });
   expect(stage.visible('[data-mark="wall"]')).toEqual([]);
