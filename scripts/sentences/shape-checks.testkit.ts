@@ -1,7 +1,7 @@
 /** Checks a sentence about the shape of a network. It works out which directions the words leave open, and compares them with the frame. */
 import { numbersIn } from './patterns.testkit.ts';
 
-export const SHAPE = String.raw`(?:(.*) (?:is|are) cut off; among the rest, )?((?:only node \d+ reaches|node \d+ can (?:send|receive) but|the links form|only the links? |no link is open|\d+ of the \d+ links).*)`;
+export const SHAPE = String.raw`(?:(.*) (?:is|are) cut off; among the rest, )?((?:only node \d+ reaches|node \d+ can (?:send|receive) but|node \d+ can reach only|the links form|only the links? |no link is open|\d+ of the \d+ links).*)`;
 
 const lists = (names, from, to) =>
   [...names.matchAll(/(\d+) ([→⇄]) (\d+)/g)].some(
@@ -19,6 +19,13 @@ const OPEN_WAYS = [
   ],
   [/^only the links? (.*) (?:is|are) (?:cut|blocked)$/i, (from, to, names) => !lists(names, from, to)],
   [/^only the links? (.*) (?:is|are) open$/i, (from, to, names) => lists(names, from, to)],
+  [
+    /^(node \d+ can reach only .*)$/i,
+    (from, to, words) =>
+      [...words.matchAll(/(\d+) (?:can reach )?only node (\d+)/g)].every(
+        ([, leaf, peer]) => ![from, to].includes(+leaf) || [from, to].includes(+peer),
+      ),
+  ],
   [/^no link is open$/i, () => false],
 ];
 

@@ -35,7 +35,8 @@ export function shapeText(text: Catalogue, frame: Pick<Frame, 'nodes' | 'links'>
   const words = text.network.shape;
   // A node that does not run reaches nobody, whatever its links allow.
   const running = ids.filter((id) => isRunning(nodeOf(frame.nodes, id)));
-  const shape = aroundNodeText(words, network, running) ?? pathText(words, network) ?? linksText(words, network);
+  const shape =
+    aroundNodeText(words, network, running) ?? pathText(words, network) ?? leavesText(words, network, running) ?? linksText(words, network);
   return cutOff.length === 0 ? shape : words.besideCutOff(cutOff, shape);
 }
 
@@ -63,6 +64,16 @@ function pathText(words: ShapeWords, { ids, links, open }: Network): string | un
   if (path.length < ids.length) return undefined;
   if (end === undefined) return words.ring;
   return path.length > MOST_LISTED_NODES ? words.longChain(end, path.at(-1) ?? end) : words.chain(path);
+}
+
+/** Recognises one or two nodes that each have a single neighbour, while all other links work. Two links are simpler to list. */
+function leavesText(words: ShapeWords, { ids, links, open, blocked }: Network, running: readonly NodeId[]): string | undefined {
+  if (linkNames(blocked).length <= 2 || open.some(([from, to]) => openWays(links, from, to) !== 'both')) return undefined;
+  const leaves = ids.map((id) => open.filter(([from]) => from === id)).flatMap((ways) => (ways.length === 1 ? ways : []));
+  const explainsAll = blocked.every((way) => leaves.some(([leaf]) => way.includes(leaf)));
+  const [first, second] = leaves;
+  if (first === undefined || leaves.length > 2 || !explainsAll || !leaves.flat().every((id) => running.includes(id))) return undefined;
+  return second === undefined ? words.leaf(...first) : words.twoLeaves(...first, ...second);
 }
 
 /** Lists the blocked links or the open ones, whichever are fewer. */
