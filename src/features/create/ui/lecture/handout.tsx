@@ -10,7 +10,7 @@ import { type DeckPart, takePictures, useAreDrawnForPaper } from '#ui/kit/slides
 import { CREATE_WORDS } from '../../text/index.ts';
 import { PowerPointButton } from '../powerpoint/powerpoint-button.tsx';
 import type { Slide } from '../powerpoint/slide.ts';
-import { textSlides } from '../powerpoint/text-slides.ts';
+import { storySlides, textSlides } from '../powerpoint/text-slides.ts';
 import paper from './handout.module.css';
 import { HandoutExperiment } from './handout-experiment.tsx';
 import { HandoutLesson, type SlideSource } from './handout-lesson.tsx';
@@ -40,7 +40,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
     if (slides !== undefined) lessons.current.set(position, slides);
     setFinished((before) => Math.max(before, position));
   }, []);
-  const slides = (): Promise<readonly Slide[]> => slidesOf(deck, article.current, lessons.current, shown);
+  const slides = (): Promise<readonly Slide[]> => slidesOf(deck, article.current, lessons.current, shown, words.handout.openPart);
   useDocumentTitle(deck.title);
   useLightTheme(drawing !== undefined);
   return (
@@ -130,12 +130,13 @@ async function slidesOf(
   article: HTMLElement | null,
   lessons: ReadonlyMap<number, SlideSource>,
   shown: Shown,
+  linkLabel: string,
 ): Promise<readonly Slide[]> {
   const parts = deck.parts.map(async ({ title, notes }, position) => {
     const blocks = [...(article?.children[position]?.querySelectorAll<HTMLElement>(':scope > div') ?? [])];
     const stories = blocks.filter(({ dataset }) => dataset.story !== undefined);
     const own = (await lessons.get(position)?.(title, shown.answers)) ?? (blocks[0] === undefined ? [] : textSlides(blocks[0], title));
-    const all = [...own, ...stories.flatMap((story) => textSlides(story, title))];
+    const all = [...own, ...stories.flatMap((story) => storySlides(story, linkLabel))];
     return all.map((slide, at) => (at === 0 && shown.notes ? { ...slide, notes } : slide));
   });
   return (await Promise.all(parts)).flat();

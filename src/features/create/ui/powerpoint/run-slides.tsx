@@ -36,7 +36,7 @@ export function RunSlides(): ReactNode {
       <LocalAddress />
       {source !== undefined &&
         createPortal(
-          <div className={paper.easel} aria-hidden="true">
+          <div className={paper.unseen} aria-hidden="true">
             <HandoutLesson source={source} edition="1.7" partFragment={undefined} position={0} hasAnswers onDone={onDone} />
           </div>,
           document.body,

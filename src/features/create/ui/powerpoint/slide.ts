@@ -48,6 +48,7 @@ const BODY_SIZES = [20, 18, 16];
 const POINTS_PER_INCH = 72;
 /** The average width of a letter, with the room that breaking at words wastes, and the height of a line. Both are in units of the type size. */
 const LETTER_WIDTH = { narrow: 0.56, wide: 1.05 };
+const BOLD_WIDTH = 1.15;
 const LINE_HEIGHT = 1.25;
 /** The space after a paragraph, in points. */
 export const PARAGRAPH_SPACE = 5;
@@ -60,7 +61,9 @@ export interface FittedSlide extends Slide {
 
 /** Returns the slide with sizes at which its text fits. Text that is too long even at the smallest size continues on further slides. */
 export function fitSlide(slide: Slide): readonly FittedSlide[] {
-  const titleSize = TITLE_SIZES.find((size) => fits([{ text: slide.title }], TITLE_BOX, size)) ?? Math.min(...TITLE_SIZES);
+  const titleSize =
+    TITLE_SIZES.find((size) => fits([{ text: slide.title }], { ...TITLE_BOX, w: TITLE_BOX.w / BOLD_WIDTH }, size)) ??
+    Math.min(...TITLE_SIZES);
   const layouts = slide.picture === undefined ? (['Text'] as const) : (['Scene', 'Text and picture'] as const);
   for (const layout of layouts) {
     const bodySize = BODY_SIZES.find((size) => fits(slide.paragraphs, LAYOUTS[layout].body, size));

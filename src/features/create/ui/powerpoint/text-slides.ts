@@ -1,7 +1,7 @@
 /** Turns a handout's section of text into slides. It reads the rendered section, so that the markup of slides is interpreted only once. */
 import type { Paragraph, Slide } from './slide.ts';
 
-const BLOCKS = 'p, li, pre, tr, h4, caption';
+const BLOCKS = 'p, li, pre, tr, caption';
 
 /** The first picture stands beside the text. Each further one gets a slide of its own, with its caption. */
 export function textSlides(section: HTMLElement, title: string): readonly Slide[] {
@@ -21,6 +21,19 @@ export function textSlides(section: HTMLElement, title: string): readonly Slide[
   const [first = { title, paragraphs: [] }, ...others] = figures;
   // Two pictures belong together, such as a run with a rule and one without it.
   return others.length > 0 ? [{ title, paragraphs }, ...figures] : [{ ...first, paragraphs: [...paragraphs, ...first.paragraphs] }];
+}
+
+/** A rule's story has a heading of its own, and its link leads from each of its pictures. */
+export function storySlides(story: HTMLElement, linkLabel: string): readonly Slide[] {
+  const [heading, situation, anchor] = [story.querySelector('h4'), story.querySelector('p'), story.querySelector('a')];
+  const [, ...figures] = textSlides(story, heading?.textContent ?? '');
+  const text = situation === null ? '' : textWithout(situation, 'a');
+  const link = anchor === null ? undefined : { address: anchor.href, label: linkLabel };
+  return figures.map((slide, at) => ({
+    ...slide,
+    link,
+    paragraphs: at === 0 && text !== '' ? [{ text }, ...slide.paragraphs] : slide.paragraphs,
+  }));
 }
 
 function paragraphsOf(block: HTMLElement): readonly Paragraph[] {
