@@ -20,6 +20,8 @@ test.each([
   ['Only the link 2 ⇄ 7 is cut', 9, [cut(2, 7)]],
   ['Only the link 2 ⇄ 4 is cut', 5, [HOLD_ALL, cut(2, 4)]],
   ['Only the links 1 ⇄ 2 and 3 → 4 are blocked', 5, [cut(1, 2), { type: 'link', from: 3, to: 4, both: false, loss: 1_000 }]],
+  ['Node 4 can reach only node 2, and node 5 only node 3', 5, [only(5, '1-2 1-3 2-3 2-4 3-5')]],
+  ['Node 5 can reach only node 1', 5, [cut(5, 2), cut(5, 3), cut(5, 4)]],
   ['Only the links 1 ⇄ 2, 2 ⇄ 3, 3 ⇄ 4 and 3 ⇄ 5 are open', 5, [only(5, '1-2 2-3 3-4 3-5')]],
   ['Node 3 is cut off; among the rest, only node 1 reaches the others', 5, [only(5, '1-2 1-4 1-5')]],
   // Every node has at most two links, but there is no single path.
