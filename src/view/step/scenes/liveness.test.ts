@@ -10,6 +10,7 @@ import { EN, fetchChinese } from '../../text/index.ts';
 import { whyNot } from '../../why/index.ts';
 import { describeOutcome } from '../outcome/describe.ts';
 import { SettlingRun } from '../outcome/outcome.testkit.ts';
+import { stateOutcome } from '../outcome/settled.ts';
 import { stepAt } from '../step.ts';
 import { narratedRun } from '../stories.testkit.ts';
 import { commandScenesOf } from './command-scenes.ts';
@@ -89,8 +90,11 @@ test('links that are cut before the nodes have started do not make a majority of
   }
   world.runTo(40);
   const run = { ...narratedRun(cluster, world.frames), ownCommands: { after: 0, acts: () => acts, head: () => 40 } };
-  expect(captionsOf(run).join(' ')).toContain(EN.outcome.notStarted);
-  expect(captionsOf(run).join(' ')).not.toMatch(/majority is 0|no node reaches/i);
+  expect(commandScenesOf(run).all()).toHaveLength(1);
+  const { lines } = describeOutcome(run, { from: 0, to: 1, state: stateOutcome(run, run.frame(1)) }, EN);
+  const told = lines.map(({ text }) => text.text).join(' ');
+  expect(told).toContain(EN.outcome.notStarted);
+  expect(told).not.toMatch(/majority is 0|no node reaches/i);
 });
 
 const FIRST_LEADS = { firstTimeouts: [150, 280, 285, 290, 295] };

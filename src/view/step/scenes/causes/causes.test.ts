@@ -124,7 +124,7 @@ test('votes that became slow only after the failed elections are not their reaso
 
 test.each([
   ['high-latency', '由于延迟很高，获得多数派的选票至少需要 321 ms，而选举超时最长只有 300 ms。'],
-  ['one-link-cut-paper', '最近一次，节点 1 选举超时：从节点 2 到它的链路被切断了。'],
+  ['one-link-cut-paper', '节点 1、2 收不到彼此的消息，因此轮流超时，迫使对方退位。'],
   ['failed-fsync', '节点 1 因 fsync 失败而停止。'],
 ])('the reason of %s is also told in Chinese', (name, reason) => {
   expect(resultsOf(DEMONSTRATIONS[name](), ZH).at(-1).reason).toContain(reason);
