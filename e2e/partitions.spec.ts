@@ -376,9 +376,7 @@ test('the panel says why a majority cannot commit, and a partition names the cra
   for (let i = 0; i < 12; i++) await cluster.button('Step: next event').click();
   await cluster.show('groups');
   await cluster.partition('Leader can send but not receive');
-  await expect(forecast).toContainText(
-    `4 of 5: cannot commit. Node ${leader} cannot commit, and no other node can be elected.`,
-  );
+  await expect(forecast).toContainText(`4 of 5: cannot commit. Node ${leader} cannot commit, and no other node can be elected.`);
 
   await cluster.partition('Leader in the majority');
   await expect(forecast).toContainText('3 of 5: can elect and commit.');

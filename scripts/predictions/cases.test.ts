@@ -72,7 +72,9 @@ describe('a side of a partition', () => {
     runFor(world, 60_000);
     world.act(crash(1));
     world.act(partition([2, 5], [3, 5], [4, 5]));
-    expect(badges(world)[1]).toMatch(/^4 of 5: cannot commit No leader can be elected. Only node 5 reaches a majority, and its log is behind/);
+    expect(badges(world)[1]).toMatch(
+      /^4 of 5: cannot commit No leader can be elected. Only node 5 reaches a majority, and its log is behind/,
+    );
     expect(leaderOf(world.head)).toBeUndefined();
   });
 

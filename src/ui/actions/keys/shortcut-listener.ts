@@ -9,7 +9,7 @@ import { isTextField } from '../../controls/text-field.ts';
 import { useSession } from '../../session-context.tsx';
 import { leaveInside, nodeInside } from '../../state/inside.ts';
 import { isPresenting } from '../../state/presenting.ts';
-import { dropDrawingTool, isDrawing } from '../drawing-tool.ts';
+import { dropDrawingTool, isDrawing } from '../../state/tools/drawing-tool.ts';
 import { press } from './press.ts';
 
 /** Runs the shortcuts on the surrounding session while it is mounted. */

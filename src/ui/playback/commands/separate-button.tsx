@@ -1,12 +1,12 @@
 /** Makes the nodes that the user has picked in rows a side of their own. */
 import { type ReactNode, useEffect } from 'react';
 import { groupsAfterLasso } from '#view/network';
-import { dropDrawingTool } from '../../actions/drawing-tool.ts';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
 import { giveCommand } from '../../state/allowed-commands.ts';
 import { clearPicks, usePicks } from '../../state/picks.ts';
 import { useSides } from '../../state/sides.ts';
+import { dropDrawingTool } from '../../state/tools/drawing-tool.ts';
 
 export function SeparateButton(): ReactNode {
   const session = useSession();

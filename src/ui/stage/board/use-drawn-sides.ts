@@ -1,6 +1,6 @@
 import type { NodeId } from '#raft';
-import { useValueBeforeDrawing } from '../../actions/drawing-tool.ts';
 import { useSides } from '../../state/sides.ts';
+import { useValueBeforeDrawing } from '../../state/tools/drawing-tool.ts';
 
 /** Returns the sides that the stage sets apart. One ring stays whole while the user clicks its links, so that none moves from under the pointer. */
 export function useDrawnSides(): readonly (readonly NodeId[])[] {

@@ -2,8 +2,8 @@
 
 import type { Drawn, StageLayout } from '#view/stage';
 import { curvePath, linkCurve } from '#view/stage';
-import { useDrawingTool } from '../../../actions/drawing-tool.ts';
 import { useText } from '../../../session-context.tsx';
+import { useDrawingTool } from '../../../state/tools/drawing-tool.ts';
 import styles from './drawing-mark.module.css';
 import type { Drawing } from './lasso.ts';
 

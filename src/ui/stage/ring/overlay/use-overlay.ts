@@ -1,8 +1,8 @@
 import { type MouseEvent, type PointerEvent, useContext, useLayoutEffect, useRef } from 'react';
 import type { Size } from '#view/stage';
-import { useDrawingTool } from '../../../actions/drawing-tool.ts';
 import { pointIn } from '../../../controls/screen-matrix.ts';
 import { useColours } from '../../../controls/theme.ts';
+import { useDrawingTool } from '../../../state/tools/drawing-tool.ts';
 import { MotionContext } from '../motion.ts';
 
 /** Lays the overlay over the picture, and lets the user click a message on it. Spread the result on the picture's `svg` element. */

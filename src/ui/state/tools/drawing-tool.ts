@@ -2,8 +2,8 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import type { Session } from '#session';
-import { useSession } from '../state/context/use-session.ts';
-import { runState, sessionState } from '../state/run-state.ts';
+import { useSession } from '../context/use-session.ts';
+import { runState, sessionState } from '../run-state.ts';
 
 interface DrawingTool {
   /** In hand: strokes that begin on a node or a link draw too. Without it only those that begin on the ground do. */
