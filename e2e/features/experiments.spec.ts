@@ -80,3 +80,13 @@ test('a link gives the numbers of the command, asks if it is large, and can be e
   await click(page, 'Cancel');
   await expect.poll(() => page.workers().length).toBe(0);
 });
+
+test('the file of an experiment holds an edit that has not been run', async ({ page }) => {
+  await page.goto('./#experiment?id=figure-16-top&runs=1&mode=edit');
+  await page.getByRole('textbox', { name: 'The text of the experiment' }).press('ControlOrMeta+Home');
+  await page.keyboard.insertText('# My own remark\n');
+  await expect(page).toHaveURL(/draft=/);
+  await click(page, 'Share');
+  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as .raft')]);
+  expect(readFileSync(await download.path(), 'utf8')).toContain('# My own remark');
+});

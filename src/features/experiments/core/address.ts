@@ -25,6 +25,12 @@ export function experimentAt({ id, file = '', runs }: Parameters): OpenExperimen
   return source.problem.code === 'unknown-version' ? 'later' : 'damaged';
 }
 
+/** Returns the text of the parameter `draft`, or `source` if there is no edit that waits to be run. */
+export function editedText(draft: string | undefined, source: string): string {
+  const unpacked = unpackExperiment(draft ?? '');
+  return unpacked.ok ? unpacked.value : source;
+}
+
 /** `experiment` is an id or a text. */
 export async function parametersOf(experiment: string): Promise<Readonly<Record<string, string>>> {
   const open = openExperiment(experiment);

@@ -3,13 +3,14 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { currentRoute, setRouteParameters, useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
-import { type FileProblem, mistakesInText, packExperiment, readExperiment, unpackExperiment } from '#scenario';
+import { type FileProblem, mistakesInText, packExperiment, readExperiment } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useOmittedOptions } from '#ui/controls/editor/omitted-options.tsx';
 import { type Finding, RaftEditor } from '#ui/controls/editor/raft-editor.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { failedExpectationText, fileProblemText } from '#view/export';
+import { editedText } from '../core/address.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import styles from './experiments.module.css';
 import { launch, pick } from './launch.ts';
@@ -18,11 +19,6 @@ import { Problem } from './status.tsx';
 
 /** The least milliseconds between two writes. Safari allows 100 changes of the address in 30 seconds. */
 const WRITE_INTERVAL = 320;
-
-function textOf(draft: string | undefined, source: string): string {
-  const unpacked = unpackExperiment(draft ?? '');
-  return unpacked.ok ? unpacked.value : source;
-}
 
 function save(before: string, after: string): void {
   if (before === after) return;
@@ -58,13 +54,13 @@ export function Editor({ source }: { readonly source: string }): ReactNode {
   const text = useWords(EXPERIMENT_WORDS);
   const { parameters } = useRoute();
   const { draft } = parameters;
-  const [value, setValue] = useState(() => textOf(draft, source));
+  const [value, setValue] = useState(() => editedText(draft, source));
   const stored = useRef({ draft, source, value, edits: 0, writtenAt: 0 });
   // Follows Back, Forward and the menus, but not this editor's own writes.
   useEffect(() => {
     if (draft === stored.current.draft && source === stored.current.source) return;
-    Object.assign(stored.current, { draft, source, value: textOf(draft, source) });
-    setValue(textOf(draft, source));
+    Object.assign(stored.current, { draft, source, value: editedText(draft, source) });
+    setValue(editedText(draft, source));
   }, [draft, source]);
   const store = async (edited: string): Promise<void> => {
     save(stored.current.value, edited);

@@ -10,6 +10,7 @@ import { DownloadHint, save } from '#ui/kit/files.ts';
 import { addressOf, copyText, embedHtml, LocalAddress, LongLinkWarning } from '#ui/kit/links.ts';
 import { pngOf } from '#ui/kit/pictures.ts';
 import { BYTE_ORDER_MARK, fileStem } from '#view/export';
+import { editedText } from '../core/address.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import { plotPicture } from '../view/plot.ts';
 import { describe, resultCsv } from '../view/report.ts';
@@ -32,6 +33,7 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
     if (png === undefined) setMessage(words.noPng);
     else save(`${stem}.png`, png);
   };
+  const saveText = (): void => save(`${fileStem(title)}.raft`, editedText(parameters.draft, report.open.source));
   const texts = { [words.copyLink]: link, [words.copyEmbed]: embedHtml(link, title) };
   return (
     <Dialog title={screen.top.share} onClose={onClose}>
@@ -54,7 +56,7 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
           <Button onClick={() => save(`${stem}.svg`, plotPicture(report, isLogarithmic).svg, 'image/svg+xml')}>{words.save('SVG')}</Button>
           <Button onClick={() => void savePng()}>{words.save('PNG')}</Button>
           <Button onClick={() => save(`${stem}.csv`, BYTE_ORDER_MARK + resultCsv(report.result), 'text/csv')}>{words.save('CSV')}</Button>
-          <Button onClick={() => save(`${fileStem(title)}.raft`, report.open.source)}>{words.save('.raft')}</Button>
+          <Button onClick={saveText}>{words.save('.raft')}</Button>
         </div>
         <DownloadHint />
         <p role="status">
