@@ -1,5 +1,6 @@
 /** Compare: the same commands with one change, on slides and in the laboratory. */
 import { readFileSync } from 'node:fs';
+import { NETWORKS } from '#testkit/ui/course/lesson/networks';
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
@@ -147,6 +148,24 @@ test('a rule that makes no difference is not called safe, and offers its harm', 
   await expect(words(page)).toContainText('No difference in this run.');
   await cluster.button('Show a run where it matters').click();
   await expect(headline(page)).toHaveText('Without this rule, the committed x=1 is overwritten.');
+});
+
+test('runs that already differ do not offer a run where the change matters', async ({ page }) => {
+  const cluster = await open(page, '#pre-vote-deadlock?versus=checkQuorum+on&step=406');
+  await expect(cluster.button('Show the rule’s example')).toBeVisible();
+  await expect(cluster.button('Show a run where it matters')).toHaveCount(0);
+});
+
+test('a long title and a long violation are whole, in a narrow window and on a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 956, height: 717 });
+  await showOutcomes(await open(page, NETWORKS['changed-rule']));
+  const verdict = page.locator('[data-part="picture"] [data-violation="true"]').filter({ hasText: 'Violated: Leader keeps a quorum' });
+  const title = page.locator('[data-changed="true"] h2');
+  await expect(verdict).toBeVisible();
+  expect(await title.evaluate((element) => element.scrollHeight - element.clientHeight)).toBeLessThanOrEqual(1);
+  await page.setViewportSize({ width: 390, height: 664 });
+  const tab = page.getByRole('group', { name: 'The run that is shown' }).getByRole('button').last();
+  expect(await tab.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
 });
 
 test('a change of timing offers an experiment with both variants', async ({ page }) => {
