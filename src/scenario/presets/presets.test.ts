@@ -29,7 +29,9 @@ const types = (frames: ReturnType<typeof playOn>['run']['frames']) => frames.fla
 const BEYOND = ['lying-disk', 'stale-disk'];
 /** Here only a lease cannot bear it: a read is stale as soon as it is asked, and the cluster goes on. */
 const LEASE = 'lease-drift';
-const within = opened.filter(({ id }) => !BEYOND.includes(id) && id !== LEASE && !BROKEN.includes(id));
+/** This one ends in the deadlock that it is about. */
+const DEADLOCK = 'pre-vote-deadlock';
+const within = opened.filter(({ id }) => ![...BEYOND, LEASE, DEADLOCK, ...BROKEN].includes(id));
 /** In these a machine stays stopped. */
 const STOPPED: Readonly<Record<string, readonly string[]>> = {
   'flipped-bit': ['log-damaged'],
@@ -57,6 +59,12 @@ test.each(within)(
     expect(up.map((node) => node.lead)).not.toContain(0);
   },
 );
+
+test('the deadlock of PreVote breaks no property, and lasts: only node 2 follows the leader', () => {
+  const { last } = playOn(DEADLOCK, 1_000).run;
+  expect(last.violations).toEqual([]);
+  expect(last.nodes.filter((node) => node.health === 'up').map((node) => node.lead)).toEqual([0, 4, 0, 4]);
+});
 
 test.each(BEYOND)('%s ends in a violation that is expected: one machine is beyond the model', (id) => {
   const { acts, run } = playOn(id, 1_000);
