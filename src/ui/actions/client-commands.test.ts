@@ -16,5 +16,5 @@ test.each([
 
 test('Read asks for the latest key up to the step shown', () => {
   const scenario = { acts: [put(10, '1', 'a'), put(20, '2', 'b')] };
-  expect([10, 11, 20, 21].map((step) => readCommand(1, scenario, step).op.key)).toEqual(['x', 'a', 'a', 'b']);
+  expect([10, 11, 20, 21].map((step) => readCommand(1, scenario, step, 'x').op.key)).toEqual(['x', 'a', 'a', 'b']);
 });

@@ -11,3 +11,4 @@ export type { NodeNews, VoteLine } from './news.ts';
 export { nodeNews, votesShown } from './news.ts';
 export type { Lit } from './selection.ts';
 export { concerns, isLit, litBy } from './selection.ts';
+export { writtenKey } from './written-key.ts';
