@@ -14,9 +14,13 @@ export function showNodeFaults(session: Session, node: NodeId): void {
   openTab('details');
 }
 
-/** Opens the inspector of the link from the leader to the next node. */
+/** Opens the inspector of the link from the leader to the next member. */
 export function showLinkFaults(session: Session, frame: Frame): void {
-  const from = leaderOf(frame)?.id ?? 1;
-  session.select({ type: 'link', from, to: (from % frame.nodes.length) + 1 });
+  const known = leaderOf(frame) ?? frame.nodes.reduce((best, node) => (node.commit > best.commit ? node : best));
+  const { voters, votersOutgoing, learners } = known.conf;
+  const members = frame.nodes.map(({ id }) => id).filter((id) => [voters, votersOutgoing, learners].some((ids) => ids.includes(id)));
+  const from = members.includes(known.id) ? known.id : (members[0] ?? known.id);
+  const to = members.find((id) => id > from) ?? members.find((id) => id !== from) ?? (from % frame.nodes.length) + 1;
+  session.select({ type: 'link', from, to });
   openTab('details');
 }
