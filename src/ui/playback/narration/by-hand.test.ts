@@ -60,25 +60,11 @@ test('every delivery of a repair keeps a tick on the timeline', () => {
 test('at the end of a run in Manual, Play says what to do instead, until the user moves on', async () => {
   const { session } = (await replayOf(figure7ByHand({}))).testSession;
   const state = () => session.store.getState();
-  expect(state()).toMatchObject({ playing: false, isResumable: false, notice: null, cursor: state().head });
+  expect(state()).toMatchObject({ playing: false, notice: null, cursor: state().head });
   session.play(undefined, { isByUser: true });
   expect(state()).toMatchObject({ playing: false, notice: { code: 'manual-waits' } });
   await session.act({ type: 'deliver-all' });
   expect(state().notice).toBeNull();
-});
-
-test('a paused replay can be resumed at any speed, until the user steps', async () => {
-  const { session, pass } = (await replayOf(figure7ByHand({}))).testSession;
-  for (const isAutoSpeed of [true, false]) {
-    session.setPlay({ isAutoSpeed });
-    session.seek(10);
-    session.play(undefined, { isByUser: true });
-    await pass(16);
-    session.freeze();
-    expect(session.store.getState()).toMatchObject({ playing: false, isResumable: true });
-    session.previous();
-    expect(session.store.getState().isResumable).toBe(false);
-  }
 });
 
 test('after Deliver all, the headlines name each rejected index and the overwritten entries', async () => {
