@@ -149,8 +149,9 @@ function ResultCards({ results, onClose }: { readonly results: readonly Result[]
   };
   return (
     <Cards columns={2} className={styles.results}>
-      {results.map((result) => (
-        <Card key={`${result.title} ${result.about}`} title={result.title} text={result.about} onOpen={() => choose(result)} />
+      {results.map((result, position) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two branches can have the same words.
+        <Card key={position} title={result.title} text={result.about} onOpen={() => choose(result)} />
       ))}
     </Cards>
   );

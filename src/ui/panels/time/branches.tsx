@@ -1,7 +1,7 @@
 /** Other futures of this run: what was done there instead, and how far it went. */
 import { useStore } from 'zustand';
 import type { Branch } from '#session';
-import { branchCommand, branchName } from '../../compare/branches/branch-name.ts';
+import { branchLabel, branchName } from '../../compare/branches/branch-name.ts';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
 import { openDialog } from '../../state/page-dialogs.ts';
@@ -22,7 +22,8 @@ export function Branches() {
         <ul className={styles.list} aria-labelledby="branches-title">
           {list.map((branch, position) => (
             <Row
-              key={`${branch.parted} ${branch.revision.head} ${JSON.stringify(branch.acts[0])}`}
+              // biome-ignore lint/suspicious/noArrayIndexKey: a branch has no identity but its position.
+              key={position}
               branch={branch}
               onCompare={() => openDialog('compare', `${position}`)}
             />
@@ -37,8 +38,8 @@ function Row({ branch, onCompare }: { readonly branch: Branch; readonly onCompar
   const session = useSession();
   const text = useText();
   const { branches: words } = text.time;
-  const { acts, parted, length } = branch;
-  const what = branchCommand(text, session, branch);
+  const { acts, length } = branch;
+  const { command: what, step } = branchLabel(text, session, branch);
   const name = branchName(text, session, branch);
   return (
     <li className={styles.branch}>
@@ -46,7 +47,7 @@ function Row({ branch, onCompare }: { readonly branch: Branch; readonly onCompar
         <strong>{what}</strong> {acts.length > 1 && words.more(acts.length - 1)}
       </p>
       <p className={styles.hits}>
-        {words.parted(parted)} · {words.length(length)}
+        {words.parted(step)} · {words.length(length)}
       </p>
       <div className={styles.acts}>
         <Button label={words.compareOf(name)} onClick={onCompare}>
