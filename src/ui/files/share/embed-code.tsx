@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { Button } from '../../controls/button.tsx';
 import { useSessionState, useText } from '../../session-context.tsx';
 import { scenarioWords } from '../../state/library.ts';
+import { useRunTitle } from '../use-run-title.ts';
 import { copyText } from './copy.ts';
 import { embedHtml, oembedJson } from './embed-html.ts';
 import { withoutPreview } from './moment.ts';
@@ -12,10 +13,11 @@ export function EmbedCode({ link }: { readonly link: string }) {
   const text = useText();
   const { share } = text;
   const name = useSessionState((state) => state.name);
+  const title = useRunTitle() ?? scenarioWords(text, name).title;
   const [oembed, setOembed] = useState(false);
   const [copy, setCopy] = useState<{ readonly code: string; readonly isDone: boolean }>();
   if (link === '') return null;
-  const code = (oembed ? oembedJson : embedHtml)(withoutPreview(link), share.embedTitle(scenarioWords(text, name).title));
+  const code = (oembed ? oembedJson : embedHtml)(withoutPreview(link), share.embedTitle(title));
   return (
     <div className={styles.embed}>
       <p className={styles.muted}>{share.embedText}</p>

@@ -5,14 +5,16 @@ const HEIGHT = 480;
 /** Pixels that it needs in a row, for systems that ask: the column of an article. It takes what it gets. */
 const WIDTH = 640;
 
-/** Pixels of an embed with panels or a lesson. */
+/** Pixels of an embed with panels, a lesson or a comparison. */
 const TALL = 720;
 /** The parameters of a link that also apply to an embed. */
 const KEPT_PARAMETERS = ['lang', 'names', 'layout', 'tab', 'lesson'];
 
 function heightOf(link: string): number {
   const { searchParams, hash } = new URL(link);
-  return searchParams.has('layout') || searchParams.has('lesson') || /^#(?:lesson\/|experiment\?)/.test(hash) ? TALL : HEIGHT;
+  return searchParams.has('layout') || searchParams.has('lesson') || /^#(?:lesson\/|experiment\?|rule-)|[?&]versus=/.test(hash)
+    ? TALL
+    : HEIGHT;
 }
 
 export function embedHtml(link: string, title: string): string {
