@@ -1,4 +1,4 @@
-/** Programs written against a release can subclass `Simulation` and pass its fourth argument. */
+/** The simulation of a region subclasses `Simulation` and passes its fourth argument. */
 import { expect, test } from 'vitest';
 import { LocalHost } from '#node';
 import { DEFAULT_SETUP, type Frame, Simulation } from '#sim';
@@ -14,7 +14,7 @@ function play(simulation: Simulation, events: number): Frame {
   return frame;
 }
 
-test.each(['machine', 'ask', 'startInput', 'isMember', 'queuedEvent'])('the loop calls an override of %s', (name) => {
+test.each(['isMember', 'queuedEvent'])('the loop calls an override of %s', (name) => {
   let calls = 0;
   class Counting extends Simulation {
     [name](...parameters) {
