@@ -3,7 +3,7 @@
  * This is separate from the reader, so that opening a link or a built-in scenario does not load it.
  */
 
-import { SENT_TYPES } from '#sim';
+import { NEW_CLUSTER, SENT_TYPES } from '#sim';
 import { messageNameOf } from '../condition/message-names.ts';
 import { EXPRESSION_WORDS } from '../condition/names.ts';
 import { earlierDefaultsHint } from '../file/diagnosis/earlier-defaults.ts';
@@ -101,10 +101,11 @@ function adviceFor(line: string, problem: FileProblem, context: StepContext): Ad
   return adviceOf(inVariant, guess === undefined);
 }
 
-/** Recognizes a valid step that is not indented, or that stands in another section. */
+/** Recognizes an option or a valid step that is not indented, or a step that stands in another section. */
 function misplacedStep(problem: FileProblem, typed: readonly string[], context: StepContext): FileProblem {
   if (!['expected', 'unknown-key', 'unknown-option'].includes(problem.code)) return problem;
   const { text } = lineOf(typed[problem.line - 1] ?? '', problem.line);
+  if (problem.code === 'unknown-key' && Object.hasOwn(NEW_CLUSTER, problem.found)) return { ...problem, code: 'misplaced-option' };
   if (text === '' || context.problemIn([text]) !== undefined) return problem;
   context.follow(text);
   return { line: problem.line, column: 1, code: 'misplaced-step', found: '' };

@@ -12,6 +12,7 @@ export type FileProblemCode =
   | 'missing'
   /** A line that belongs to no part, a part or key that does not exist, a key twice. */
   | 'no-part'
+  | 'misplaced-option'
   | 'misplaced-step'
   | 'unknown-key'
   | 'twice'

@@ -29,7 +29,9 @@ export function ComparedSummaries({ open, onSeek }: ComparedSummariesProps): Rea
   };
   const cellOf = (cell: ComparedLine['cells'][0], side: Side): ReactNode => (
     <td key={side}>
-      {cell && (
+      {cell === undefined ? (
+        '–'
+      ) : (
         <button type="button" data-low="" title={text.summary.goToStep(cell.step)} onClick={() => seek(side, cell.step)}>
           {cell.text.text}
         </button>

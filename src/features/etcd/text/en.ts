@@ -16,6 +16,7 @@ export const ETCD_EN = {
   workbench: 'etcd terminals and store',
   terminal: (id: number) => `Terminal on n${id}`,
   input: (id: number) => `Command on n${id}`,
+  usePkill: 'To stop the member on this machine, use “pkill etcd”.',
   beginWithEtcdctl: 'This is a command of etcdctl, so begin the line with “etcdctl”.',
   first: 'Type a command, for example:',
   examples: ['etcdctl put city Berlin', 'etcdctl get --prefix ""', 'etcdctl watch city', 'etcdctl endpoint status --cluster -w table'],

@@ -14,6 +14,7 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   workbench: 'etcd 终端与存储',
   terminal: (id) => `n${id} 的终端`,
   input: (id) => `n${id} 的命令`,
+  usePkill: '要停止这台机器上的成员，请使用“pkill etcd”。',
   beginWithEtcdctl: '这是 etcdctl 的命令，请在行首加上“etcdctl”。',
   first: '输入命令，例如：',
   examples: ['etcdctl put city Berlin', 'etcdctl get --prefix ""', 'etcdctl watch city', 'etcdctl endpoint status --cluster -w table'],

@@ -17,4 +17,4 @@ export { escapeControls, factsOf, printable, warningsOf } from './store-files.ts
 export { extendExpiries, type WatchMark, watchMarks } from './store-marks.ts';
 export { foldTable, outputRuns } from './table.ts';
 export type { CommandBlock, TerminalPart } from './terminal.ts';
-export { commandBlocks, lacksEtcdctl, terminalAt } from './terminal.ts';
+export { commandBlocks, lacksEtcdctl, terminalAt, triesToStopMember } from './terminal.ts';

@@ -106,6 +106,12 @@ export function commandBlocks(parts: readonly TerminalPart[]): readonly CommandB
   return blocks;
 }
 
+/** True if the shell has not found a command with which operators usually stop a member. */
+export function triesToStopMember({ command = '', output }: Pick<CommandBlock, 'command' | 'output'>): boolean {
+  const [, name] = /^(?:sudo +)?(kill|killall|systemctl(?= +(?:stop|kill|restart)\b))\b/.exec(command) ?? [];
+  return name !== undefined && output.some(({ kind, text }) => kind === 'error' && text.includes(': not found'));
+}
+
 /** True if the shell has not found a command that is one of etcdctl's subcommands, as in `put a 1`. */
 export function lacksEtcdctl({ command = '', output }: Pick<CommandBlock, 'command' | 'output'>): boolean {
   const [name = ''] = command.split(/\s/);

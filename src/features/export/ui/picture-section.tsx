@@ -19,7 +19,8 @@ export function PictureSection() {
   const name = useSessionState((state) => state.name);
   const head = useSessionState((state) => state.head);
   const cursor = useSessionState((state) => state.cursor);
-  const current = viewTitle(text, useView().name);
+  const stageView = useView().name;
+  const current = viewTitle(text, stageView);
   const [view, setView] = useState<PictureView>('stage');
   const [from, setFrom] = useState(Math.max(0, cursor - 40));
   const [to, setTo] = useState(cursor);
@@ -55,7 +56,7 @@ export function PictureSection() {
       </Field>
       {view === 'space-time' && <RangeFields from={from} to={to} head={head} onFrom={setFrom} onTo={setTo} />}
       <ViewPicture view={view} from={from} to={to} busy={busy} onTake={picture} />
-      <Note>{pictureWords(text, view, current).about}</Note>
+      <Note>{view === 'stage' && stageView === 'space-time' ? words.diagramSoFar : pictureWords(text, view, current).about}</Note>
       <p className={styles.said} role="status" data-bad={said?.bad}>
         {said?.text}
       </p>

@@ -17,6 +17,7 @@ const PROBLEMS = {
   'not-text': () => 'This line contains a control character or a character that changes the writing direction.',
   missing: (key: string) => `The file must start with its name: “${key}: …”.`,
   'no-part': () => 'This line is outside any section. Add “cluster:” or “steps:” above it.',
+  'misplaced-option': () => 'This option must be indented, below the line “cluster:”.',
   'misplaced-step': () => 'This step must be indented, below the line “steps:”.',
   'unknown-key': (key: string) => `Unknown key “${key}”. A file has scenario, seed, show, cluster, logs and steps.`,
   twice: (key: string) => `“${key}” occurs twice.`,
