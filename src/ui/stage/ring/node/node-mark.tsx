@@ -99,7 +99,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
 
 /** All that the picture says, in words. */
 function useNodeName(model: NodeModel): string {
-  const { node, majority, news, standing } = model;
+  const { node, count, news, standing } = model;
   const text = useText();
   const { screen, stage } = text;
   const setup = useSetup();
@@ -111,7 +111,7 @@ function useNodeName(model: NodeModel): string {
       ? `${word}, ${screen.term(term)}`
       : screen.stage.nodeName(id, word, term, lastIndexOf(log), commit, vote),
   ];
-  if (majority !== undefined) parts.push(tallyText(majority, text));
+  if (count !== undefined) parts.push(tallyText(count, text));
   if (news.termBefore !== undefined) parts.push(stage.node.learnedName(news.termBefore, node.term));
   if (news.drew !== undefined) parts.push(stage.node.drew(news.drew));
   if (standing !== undefined) parts.push(stage.leader[standing]);

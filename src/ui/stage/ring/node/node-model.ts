@@ -9,8 +9,8 @@ import type { Catalogue } from '#view/text';
 
 /** A node as the picture shows it. */
 export interface NodeModel {
-  /** The node has a tally, beside it or under the logs. */
-  readonly isCounting?: boolean;
+  /** The node's tally, whether it is drawn beside the node or under the logs. */
+  readonly count?: Majority | undefined;
   /** The step is about this node. */
   readonly acting: boolean;
   readonly node: NodeView;
@@ -21,6 +21,7 @@ export interface NodeModel {
   readonly standing: Standing | undefined;
   /** Some cuts have no wall, so no band's heading says who can commit. */
   readonly isAmidCuts?: boolean;
+  /** The tally that is drawn beside the node. */
   readonly majority: Majority | undefined;
   readonly news: NodeNews;
   readonly countdown?: MarkOf<'countdown'> | undefined;
