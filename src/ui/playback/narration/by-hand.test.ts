@@ -1,9 +1,13 @@
 /** A replay in Manual tells what each delivery has caused. After an intended change, run this file with `-u` and read the diff. */
 import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
+import { commandScenesOf } from '#view/step';
 import { EN } from '#view/text';
 import { markOf } from '#view/timeline';
+import { ownCommandsOf } from '../../state/scene-source.ts';
 import { FIGURE_7, figure7ByHand, generatedRun, manualRun, replayOf } from './by-hand.testkit.ts';
+import { narratedRun } from './playback.testkit.ts';
+import { playbackNarration } from './playback-narration.ts';
 
 test.each([
   ['figure-7-by-hand', {}],
@@ -73,4 +77,16 @@ test('after Deliver all, the headlines name each rejected index and the overwrit
   expect(headlines).toContain('Node 7 rejects AppendEntries: entry 4 differs');
   expect(headlines).toContain('Node 7 overwrites its entries 4 to 11');
   expect(new Set(headlines).size).toBe(headlines.length);
+});
+
+test('Next scene announces a command only while it lies ahead', async () => {
+  const { session } = (await replayOf(figure7ByHand({}))).testSession;
+  const run = { ...narratedRun(session), scenes: [], ownCommands: ownCommandsOf(session, 0) };
+  const scene = commandScenesOf(run).all()[0];
+  const narration = { isPrelude: false, comingScene: { frame: scene.end, seconds: 0 } };
+  const headlineAt = (step) => playbackNarration(run, narration, session.frame(step), EN).headline.text;
+  expect(headlineAt(scene.start - 1)).toMatch(/^Next: /);
+  const after = scene.commands.at(-1).frame + 1;
+  expect(session.frame(after).manual).toBe('busy');
+  expect(headlineAt(after)).toBe('Playing to the next scene');
 });

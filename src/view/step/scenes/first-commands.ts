@@ -9,7 +9,7 @@ import { commandSentences } from './situation.ts';
 const LONGEST_ANNOUNCEMENT = 80;
 
 /** Returns a headline such as "Next: The leader, node 1, crashes." */
-export function announcementOf(run: NarratedRun, { commands }: CommandScene, text: Catalogue): string {
+export function announcementOf(run: NarratedRun, { commands }: Pick<CommandScene, 'commands'>, text: Catalogue): string {
   const [two, one] = [2, 1].map((most) => text.screen.sentences(commandSentences(run, commands, text, most))) as [string, string];
   return text.story.state.nextScene(two.length <= LONGEST_ANNOUNCEMENT ? two : one);
 }
