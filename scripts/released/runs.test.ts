@@ -80,6 +80,14 @@ testFormats([
     means: { change: 'vote-for-any-log', violations: ['leader-completeness'], hash: 5_834_722_074_759_281 },
   },
   {
+    format: 'the option `leaderStickiness` in a link',
+    open() {
+      const { cluster, last } = playLink(golden('stickiness-link.txt').trim());
+      return { options: [cluster.preVote, cluster.leaderStickiness, cluster.checkQuorum], hash: last.hash };
+    },
+    means: { options: [true, true, false], hash: 6_811_011_187_167_733 },
+  },
+  {
     format: 'scenario file',
     open() {
       const { file } = readScenarioFile(golden('scenario.raft'));
