@@ -5,7 +5,7 @@ import type { Page } from 'puppeteer-core';
 /** A name that tests map to loopback. Browsers do not treat it as a secure context. */
 export const INSECURE_HOST = 'classroom.test';
 
-/** What the pages of the running test have done wrong. */
+/** The errors that the pages of the running test have caused. */
 export const complaints: string[] = [];
 
 /** The browser's messages about the policy, and about an invalid SVG attribute. Failed downloads are allowed, because many tests cause them. */

@@ -1,5 +1,5 @@
 /**
- * What the model of liveness proves comes true. Its claims are taken at every step after the last fault.
+ * Every claim of the liveness model must come true. The claims are taken at every step after the last fault.
  * For a longer search: `LIVENESS_SEEDS=1000 LIVENESS_FIRST=1001 npx vitest run --project=node --testTimeout=0 scripts/predictions/liveness.test.ts`.
  */
 import { expect, test } from 'vitest';
@@ -41,7 +41,7 @@ function claimsOf(seed) {
   if (threatened.size > 0) kinds.add('a leader falls');
   if (claimed.some((frame) => churnOf(frame, setup))) {
     kinds.add('churn');
-    // Whoever has committed by now must fall too.
+    // A leader that has committed by now must be deposed too.
     for (const leader of leadersIn(run.world.head)) if (isCommitting(leader)) threatened.set(leader.term, leader);
   }
   for (const leader of threatened.values()) if (!falls(run, leader)) problems.push(`node ${leader.id} lasts in term ${leader.term}`);

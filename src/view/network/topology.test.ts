@@ -13,7 +13,7 @@ import { type TopologyName, topologyCommand } from './topology.ts';
 
 /** An election timeout is at most twice its least. */
 const TEN_TIMEOUTS = 10 * 2 * 150 * 1_000;
-/** What keeps a cluster calm in a network that is cut in part (thesis 9.6). */
+/** The options that keep a leader in place under partial connectivity (thesis 9.6). */
 const CAREFUL = { preVote: true, checkQuorum: true } as const;
 
 interface Outcome {

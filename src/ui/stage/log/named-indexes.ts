@@ -11,9 +11,9 @@ import { useHeadlineStep } from '../../state/step.ts';
 
 /** Both lists have the most important index first. */
 interface NamedIndexes {
-  /** Those of both runs of a comparison. */
+  /** The indexes that either run of a comparison names. */
   readonly all: readonly Index[];
-  /** Those of the grid's own run. */
+  /** The indexes that the grid's own run names. */
   readonly own: readonly Index[];
 }
 

@@ -15,7 +15,7 @@ export interface SceneScope extends Findings, Omit<Outcome, 'state'> {
   /** The frame of the step `to`. */
   readonly frame: Frame;
   readonly text: Catalogue;
-  /** What each candidate tells, if it has declared that. Only the candidates that reach the caption count. */
+  /** The changes that each candidate sentence has declared. Only the candidates that reach the caption count. */
   readonly declared: Map<string, Told>;
 }
 
