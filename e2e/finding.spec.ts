@@ -210,3 +210,14 @@ test('the search shows the definition of a bold term among its first three rows'
     await expect.poll(async () => (await search.getByRole('option').allInnerTexts()).slice(0, 3).join()).toContain(sentence);
   }
 });
+
+test('the search leads to the button that resets the progress, and erases nothing itself', async ({ page }) => {
+  await page.goto('./#learn?chapter=restriction');
+  await page.evaluate(() => localStorage.setItem('flotilla/course', '{"05-crash":2}'));
+  await page.reload();
+  await header(page).search.click();
+  await dialogs(page).searchField.fill('how do I reset my progress');
+  await page.keyboard.press('Enter');
+  await expect(learn(page).resetProgress).toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toContain('05-crash');
+});

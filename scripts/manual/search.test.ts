@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import MiniSearch from 'minisearch';
 import { expect, test } from 'vitest';
+import { SEARCH_WORDS } from '#view/text';
 import { readPage } from './markdown.ts';
 import { searchSections } from './search-files.ts';
 import { createSearch } from './search-index.js';
@@ -31,4 +32,9 @@ test.each([
 
 test('an unknown word and an empty query find nothing', () => {
   expect(['the xylophone', '', '?'].flatMap(search)).toEqual([]);
+});
+
+test.each(['en', 'zh'])('each section for which the page’s search has questions in %s exists', (language) => {
+  const addresses = searchSections(pages).map(({ id }) => id);
+  expect(Object.keys(SEARCH_WORDS[language].questions.manual).filter((address) => !addresses.includes(address))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EN } from '#view/text';
+import { EN, SEARCH_WORDS } from '#view/text';
 import { TextSearch } from '../../controls/search/text-search.ts';
 import { answerLabel, findAnswers } from '../../course/search/answers.ts';
 import { mergedResults } from './matches.ts';
@@ -17,11 +17,11 @@ const ENTRIES = [
   { name: 'stopc', explanation },
   { name: 'errorC', explanation, aliases: ['stopHTTP', 'raftNode.stop'] },
 ];
-const commandSearch = new TextSearch(COMMANDS, ({ name }) => ({ title: name, keywords: [], sentences: '' }), EN.top.synonyms);
+const commandSearch = new TextSearch(COMMANDS, ({ name }) => ({ title: name, keywords: [], sentences: '' }), SEARCH_WORDS.en.synonyms);
 
 function namesFor(query) {
   const results = mergedResults(query, commandSearch, findAnswers(query, EN, ENTRIES));
-  return results.map((result) => result.name ?? answerLabel(result, query, EN));
+  return results.map(({ item }) => item.name ?? answerLabel(item, query, EN));
 }
 
 test.each([

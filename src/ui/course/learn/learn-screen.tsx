@@ -1,6 +1,6 @@
 /** Learn: the chapters with the progress stored on this device, and links to the pages of further material. */
 
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { currentVisit, useRoute } from '#page/route.ts';
 import { COURSE_WORDS } from '#view/text';
 import { lazy } from '../../controls/loading/lazy.ts';
@@ -50,6 +50,7 @@ export function LearnScreen(): ReactNode {
 function Overview({ unknownChapter }: { readonly unknownChapter: string | undefined }): ReactNode {
   const { course: words } = useWords(COURSE_WORDS);
   const progress = useProgress();
+  const progressSection = usePartTarget('progress');
   const place = placeToContinue(progress);
   const isStart = COURSE_CHAPTERS.every((chapter) => chapterProgress(progress, chapter).status === 'new');
   const coreMinutes = CORE_CHAPTERS.reduce((sum, chapter) => sum + minutesOf(chapter), 0);
@@ -79,7 +80,7 @@ function Overview({ unknownChapter }: { readonly unknownChapter: string | undefi
           <Card to={{ screen: 'teach' }} title={words.create} text={words.aboutCreate} />
         </Cards>
       </Part>
-      <Section title={words.book.progress} data-paper="no">
+      <Section ref={progressSection} title={words.book.progress} data-paper="no">
         <div className={styles.storage}>
           <StoredWork />
           <Row>
@@ -137,13 +138,19 @@ interface PartProps {
   readonly children: ReactNode;
 }
 
-function Part({ name, note, children }: PartProps): ReactNode {
-  const title = useWords(COURSE_WORDS).course.sections[name];
+/** Returns the ref of a section that scrolls into view when the parameter `part` names it. */
+function usePartTarget(name: PartProps['name'] | 'progress'): RefObject<HTMLElement | null> {
   const route = useRoute();
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     if (route.parameters.part === name && !hasPosition(currentVisit())) section.current?.scrollIntoView();
   }, [route, name]);
+  return section;
+}
+
+function Part({ name, note, children }: PartProps): ReactNode {
+  const title = useWords(COURSE_WORDS).course.sections[name];
+  const section = usePartTarget(name);
   return (
     <Section ref={section} title={title} note={note}>
       {children}

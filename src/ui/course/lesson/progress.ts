@@ -116,6 +116,10 @@ export function nextRound(progress: Progress, topic: RoundTopic): CourseId {
   return { kind: 'decide', id: readRoundId(id) === undefined ? `${topic}-1` : id };
 }
 
+export function hasProgress(progress: Progress = course.get()): boolean {
+  return Object.keys(progress).length > 0;
+}
+
 export function forgetProgress(): void {
   course.set(undefined);
 }

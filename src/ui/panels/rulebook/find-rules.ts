@@ -1,7 +1,7 @@
 /** Filters the rulebook with the page's search, which accepts whole questions, typing mistakes and Chinese. */
 import { ruleWithSwitch } from '#scenario';
 import { bugReports, RULEBOOK, type RulebookEntry } from '#view/rulebook';
-import type { Catalogue } from '#view/text';
+import { type Catalogue, SEARCH_WORDS } from '#view/text';
 import { type Searchable, TextSearch } from '../../controls/search/text-search.ts';
 
 const indexes = new WeakMap<Catalogue, TextSearch<RulebookEntry>>();
@@ -21,7 +21,7 @@ function indexFor(text: Catalogue): TextSearch<RulebookEntry> {
   const known = indexes.get(text);
   if (known !== undefined) return known;
   const entries = RULEBOOK.flatMap((group) => group.entries);
-  const index = new TextSearch(entries, (entry) => describe(text, entry), text.top.synonyms);
+  const index = new TextSearch(entries, (entry) => describe(text, entry), SEARCH_WORDS[text.language].synonyms);
   indexes.set(text, index);
   return index;
 }

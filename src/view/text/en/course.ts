@@ -122,8 +122,6 @@ export const COURSE_EN = {
   chapter: 'Chapter',
   /** Beside a section's title in the palette. */
   inChapter: (number: number, title: string) => `Learn, chapter ${number}: ${title}`,
-  /** The search keywords that lead a newcomer to the start of the course. */
-  openingKeywords: 'introduction, beginner, basics, getting started learning',
   inEtcdChapter: (number: number, title: string) => `Inside etcd, chapter ${number}: ${title}`,
   unknownChapter: (name: string) => `This version of Flotilla has no chapter “${name}”.`,
   partlyDone: (done: number, of: number) => `${done} of ${of}`,

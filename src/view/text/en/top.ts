@@ -1,6 +1,5 @@
 /** English: the dialogs that the top bar leads to, and words by which things are found. */
 import type { NodeId } from '#raft';
-import { EVERYDAY_EN } from './everyday.ts';
 
 export const TOP_EN = {
   safety: {
@@ -53,8 +52,6 @@ export const TOP_EN = {
     export: (what: string) => `Export: ${what}`,
     language: (name: string) => `Language: ${name}`,
   },
-
-  synonyms: EVERYDAY_EN,
 
   help: {
     title: 'Help',

@@ -110,7 +110,6 @@ export const COURSE_ZH: Words<typeof COURSE_EN> = {
   backToChapter: '返回本章',
   chapter: '本章',
   inChapter: (number, title) => `学习，第 ${number} 章：${title}`,
-  openingKeywords: '入门，初学者，基础，开始学习',
   inEtcdChapter: (number, title) => `深入 etcd，第 ${number} 章：${title}`,
   unknownChapter: (name) => `此版本的 Flotilla 没有章节“${name}”。`,
   partlyDone: (done, of) => `${done}/${of}`,
