@@ -23,7 +23,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
   await page.keyboard.press('Enter');
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('paper');
   await unfoldOptions(page);
-  await expect(page.getByRole('checkbox', { name: /PreVote/i })).toHaveCount(0);
+  await expect(dialogs(page).newCluster.getByRole('checkbox', { name: /PreVote/i })).toHaveCount(0);
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Create/ })
