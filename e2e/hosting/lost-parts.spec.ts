@@ -21,8 +21,8 @@ function workerFiles(files: readonly string[]): ReadonlySet<string> {
 }
 
 /**
- * Every file that the build has made for later: all but what the page names itself, other pages, workers, the languages not read here, what writes films
- * and pictures, and what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox),
+ * Every file that the build has made for later: all but what the page names itself, other pages, workers, the languages not read here, what writes films,
+ * pictures and slides, and what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox),
  * and the runs of built-in links. The tools' examples are fetched only when one is opened.
  */
 async function laterParts(page: Page): Promise<readonly string[]> {
@@ -32,7 +32,7 @@ async function laterParts(page: Page): Promise<readonly string[]> {
   return files.filter(
     (file) =>
       /\.(js|css)$/.test(file) &&
-      !/^(embed-app|speaker-app|next-picture|embedded-fonts|zh|src|rule-preset|multi-raft-engine|machine|program|raft|log-link|(changed-)?algorithm|emscripten|ffi|module)-/.test(
+      !/^(embed-app|speaker-app|next-picture|embedded-fonts|write-pptx|__vite-browser-external|zh|src|rule-preset|multi-raft-engine|machine|program|raft|log-link|(changed-)?algorithm|emscripten|ffi|module)-/.test(
         file,
       ) &&
       ![...EXAMPLE_INCIDENTS, 'example-directory'].some((name) => file.startsWith(`${name}-`)) &&
