@@ -101,11 +101,15 @@ function adviceFor(line: string, problem: FileProblem, context: StepContext): Ad
   return adviceOf(inVariant, guess === undefined);
 }
 
-/** Recognizes an option or a valid step that is not indented, or a step that stands in another section. */
+/** The start of a row of given logs, such as "2:" or "2 (b):". */
+const LOG_ROW = /^\d+\s*(?:\([^)]*\))?\s*:/;
+
+/** Recognizes an option, a log or a valid step that is not indented, or a step that stands in another section. */
 function misplacedStep(problem: FileProblem, typed: readonly string[], context: StepContext): FileProblem {
   if (!['expected', 'unknown-key', 'unknown-option'].includes(problem.code)) return problem;
   const { text } = lineOf(typed[problem.line - 1] ?? '', problem.line);
   if (problem.code === 'unknown-key' && Object.hasOwn(NEW_CLUSTER, problem.found)) return { ...problem, code: 'misplaced-option' };
+  if (LOG_ROW.test(text) && typed.some((line) => line.startsWith('logs:'))) return { ...problem, code: 'misplaced-log' };
   if (text === '' || context.problemIn([text]) !== undefined) return problem;
   context.follow(text);
   return { line: problem.line, column: 1, code: 'misplaced-step', found: '' };

@@ -13,6 +13,7 @@ export type FileProblemCode =
   /** A line that belongs to no part, a part or key that does not exist, a key twice. */
   | 'no-part'
   | 'misplaced-option'
+  | 'misplaced-log'
   | 'misplaced-step'
   | 'unknown-key'
   | 'twice'

@@ -18,6 +18,7 @@ const PROBLEMS = {
   missing: (key: string) => `The file must start with its name: “${key}: …”.`,
   'no-part': () => 'This line is outside any section. Add “cluster:” or “steps:” above it.',
   'misplaced-option': () => 'This option must be indented, below the line “cluster:”.',
+  'misplaced-log': () => 'This log must be indented, below the line “logs:”.',
   'misplaced-step': () => 'This step must be indented, below the line “steps:”.',
   'unknown-key': (key: string) => `Unknown key “${key}”. A file has scenario, seed, show, cluster, logs and steps.`,
   twice: (key: string) => `“${key}” occurs twice.`,

@@ -21,6 +21,7 @@ const PROBLEMS: FileErrors['problem'] = {
   missing: (key) => `文件必须以名称开头：“${key}: …”。`,
   'no-part': () => '这一行不属于任何部分。请在它上面写“cluster:”或“steps:”。',
   'misplaced-option': () => '这个选项必须缩进，并写在“cluster:”这一行下面。',
+  'misplaced-log': () => '这一行日志必须缩进，并写在“logs:”这一行下面。',
   'misplaced-step': () => '这个步骤必须缩进，并写在“steps:”这一行下面。',
   'unknown-key': (key) => `未知的键“${key}”。文件可包含 scenario、seed、show、cluster、logs 和 steps。`,
   twice: (key) => `“${key}”重复出现。`,
