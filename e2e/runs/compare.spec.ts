@@ -151,7 +151,7 @@ test('a rule that makes no difference is not called safe, and offers its harm', 
 });
 
 test('runs that already differ do not offer a run where the change matters', async ({ page }) => {
-  const cluster = await open(page, '#pre-vote-deadlock?versus=checkQuorum+on&step=406');
+  const cluster = await open(page, '#pre-vote-deadlock?versus=checkQuorum+on&step=217');
   await expect(cluster.button('Show the rule’s example')).toBeVisible();
   await expect(cluster.button('Show a run where it matters')).toHaveCount(0);
 });
