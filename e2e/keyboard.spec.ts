@@ -152,7 +152,7 @@ test('every key of the map does what the map says', async ({ page }) => {
       await cluster.settled();
     }
     await press('x');
-    await expect(page.getByRole('button', { pressed: true, name: /draw|part|lasso/i }).first()).toBeVisible();
+    await expect(cluster.button('Done')).toBeVisible();
     await press('x');
     await cluster.choose('faults', 'Isolate the leader');
     await cluster.settled();

@@ -243,7 +243,7 @@ test('Play at the end of the run says what to do instead, until the user does it
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } });
 
-  test('a replay can be paused and resumed, and a step brings Deliver all back', async ({ page }) => {
+  test('a replay can be paused and resumed, also after a step, and Deliver all returns after the last command', async ({ page }) => {
     const cluster = new ClusterPage(page);
     const play = page.locator('[data-part="play"]');
     const deliverAll = page.getByRole('button', { name: 'Deliver all', exact: true });
@@ -259,7 +259,11 @@ test.describe('on a phone', () => {
     const step = page.locator('[data-part="play"] + button');
     const place = await step.boundingBox();
     await step.tap();
-    await expect(deliverAll).toBeVisible();
+    await cluster.settled();
+    await expect(play).toHaveAccessibleName('Play');
+    await expect(deliverAll).toHaveCount(0);
+    await play.tap();
+    await expect(deliverAll).toBeVisible({ timeout: 120_000 });
     expect(await step.boundingBox()).toEqual(place);
     await expect(play).toBeHidden();
   });

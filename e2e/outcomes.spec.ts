@@ -124,8 +124,8 @@ test('Make a lesson opens the editor with the scenes, and a lecture offers it', 
   const hash = await cluster.hash();
   for (const name of ['All scenes', 'Make a lesson']) await cluster.button(name).click();
   await expect(page).toHaveURL(/screen=create|#create/);
-  await expect(narration(page)).toContainText('Scene 1/6');
-  await page.getByRole('button', { name: /^6\. Node \d has taken over/ }).click();
+  await expect(narration(page)).toContainText('Scene 1/7');
+  await page.getByRole('button', { name: /^7\. Node \d has taken over/ }).click();
   await expect(cluster.root).toHaveAttribute('data-hash', hash);
   await expect(page.getByText(/Node 3 still acts as the leader/).first()).toBeVisible();
   await header(cluster.page).teach.click();

@@ -26,7 +26,7 @@ const op = fc.oneof(
   fc.record({ type: fc.constantFrom('get' as const, 'delete' as const), key }),
 );
 
-const types = subarray<MessageType>(['MsgApp', 'MsgAppResp', 'MsgVoteResp', 'MsgHeartbeat'], { maxLength: 2 });
+const types = fc.subarray<MessageType>(['MsgApp', 'MsgAppResp', 'MsgVoteResp', 'MsgHeartbeat'], { maxLength: 2 });
 
 const command: fc.Arbitrary<Command> = fc.oneof(
   { arbitrary: fc.record({ type: fc.constantFrom('request' as const), node, op }), weight: 3 },

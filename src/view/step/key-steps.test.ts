@@ -157,7 +157,7 @@ test('a leader that ignores a candidate does not claim to have heard from a lead
   demo.world.runTo(Infinity);
   demo.act({ type: 'deliver', message: demo.world.head.flights.findLast(({ message }) => message.to === leader).id });
   demo.press();
-  expect(textOf(demo)).toContain('It is the leader, and with CheckQuorum');
+  expect(textOf(demo)).toContain('It is the leader, and it disregards vote requests for as long as it leads');
 });
 
 test('a slow disk gives two stops', () => {
