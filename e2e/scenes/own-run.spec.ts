@@ -80,13 +80,13 @@ test('on a phone, the caption grows for a long scene, and keeps that room while 
   const cluster = new ClusterPage(page);
   await cluster.open(LONG_SCENE, 'learn');
   const text = transport(page).narration.locator('[data-whole]');
-  await expect(text).toContainText('In between');
+  await expect(text).toContainText('Before that');
   await expect.poll(() => text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
   const caption = page.locator('[data-part="head"]');
   const [place, words] = [await caption.boundingBox(), await text.boundingBox()];
   expect(words.y + words.height).toBeLessThanOrEqual(place.y + place.height);
   await page.keyboard.press('Home');
-  await expect(text).not.toContainText('In between');
+  await expect(text).not.toContainText('Before that');
   expect(await caption.boundingBox()).toEqual(place);
 });
 
