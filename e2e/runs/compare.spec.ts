@@ -152,6 +152,7 @@ test('a rule that makes no difference is not called safe, and offers its harm', 
 
 test('runs that already differ do not offer a run where the change matters', async ({ page }) => {
   const cluster = await open(page, '#pre-vote-deadlock?versus=checkQuorum+on&step=217');
+  await showOutcomes(cluster);
   await expect(cluster.button('Show the rule’s example')).toBeVisible();
   await expect(cluster.button('Show a run where it matters')).toHaveCount(0);
 });
@@ -210,8 +211,9 @@ test('an added comparison is a slide of a lecture, and a picture of its handout'
   await expect(side(page, 1)).toBeVisible();
   await page.goBack();
   await teach(page).openHandout.click();
-  const picture = teach(page).handout.getByRole('img', { name: /versus Raft/ });
-  await expect.poll(async () => decodeURIComponent(await picture.getAttribute('src'))).toMatch(/Leader completeness.*No violation/s);
+  const picture = teach(page).handout.getByRole('img', { name: /^Raft: No violation/ });
+  const wordsOfPicture = async () => decodeURIComponent(await picture.getAttribute('src')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
+  await expect.poll(wordsOfPicture).toMatch(/Leader completeness.*No violation/s);
   await page.goBack();
   await cluster
     .button(/^Present/)
@@ -220,6 +222,12 @@ test('an added comparison is a slide of a lecture, and a picture of its handout'
   await expect(presenter(page).slide).toContainText('Untitled lecture');
   await page.keyboard.press('ArrowRight');
   await expect(side(page, 1)).toBeVisible();
+  await expect(presenter(page).slide).toContainText('Will the two runs end differently?');
+  await cluster.settled();
+  await page.keyboard.press('ArrowRight');
+  // Playback stops at the violation, as in any lesson.
+  await expect(presenter(page).slide).toContainText('Node 5 won without the acknowledged x=1', { timeout: 60_000 });
+  await page.keyboard.press('ArrowRight');
   await expect(presenter(page).slide).toContainText('An acknowledged write is lost');
 });
 

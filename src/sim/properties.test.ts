@@ -56,7 +56,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc
     .array(node, { maxLength: 3 })
     .map((side): Command => ({ type: 'partition', groups: [side, [1, 2, 3, 4, 5].filter((id) => !side.includes(id))] })),
-  constantFrom<Command>({ type: 'heal-all' }),
+  fc.constantFrom<Command>({ type: 'heal-all' }),
   fc.record({
     type: fc.constantFrom('drop' as const, 'hold' as const, 'release' as const, 'deliver' as const, 'duplicate' as const),
     message,
