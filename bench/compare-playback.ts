@@ -44,10 +44,24 @@ async function manyRegions(): Promise<Passage> {
   return { preset: '64-regions', link, from: 800, to: 1_100, speed: 20_000 };
 }
 
+/** The elections and heartbeats of nine nodes, of which only node 1 reaches the others. */
+async function hubOfNine(): Promise<Passage> {
+  const spokes = [2, 3, 4, 5, 6, 7, 8, 9];
+  const cut = spokes.flatMap((from) => spokes.filter((to) => to !== from).map((to) => [from, to] as const));
+  const cluster = { ...DEFAULT_SETUP, voters: 9 };
+  const acts = [{ after: 9, command: { type: 'topology', cut } }] as const;
+  const link = await encodeLink(
+    { scenario: { version: 1, name: 'A hub of nine', seed: 1, cluster, acts }, step: undefined },
+    presetScenario,
+  );
+  return { preset: 'hub-of-nine', link, from: 20, to: 220, speed: 20_000 };
+}
+
 /** Builds from before the views ignore `view`, and always show the ring. */
 const BUILD_CASES: readonly (readonly [query: string, passage: Passage])[] = [
   ['?view=cluster', { ...LEADER_CRASH, to: undefined }],
   ['?view=cluster&layout=debug', { ...LEADER_CRASH, to: undefined }],
+  ['?view=cluster', await hubOfNine()],
   ['?layout=lab', TWENTY_FIVE],
   ['?layout=lab', FIFTY],
   ['?layout=lab', { ...FIFTY, to: 900 }],
