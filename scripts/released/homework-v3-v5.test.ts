@@ -1,4 +1,4 @@
-import { grade } from './homework.testkit.ts';
+import { documentsIn, grade } from './homework.testkit.ts';
 import { testFormats } from './released.testkit.ts';
 
 testFormats([
@@ -31,5 +31,10 @@ testFormats([
     format: 'result, version 4',
     open: () => grade('assignment-in-flight-2.0.0', 'result-v4'),
     means: { hasSameFingerprint: true, questions: 4, score: 1 },
+  },
+  {
+    format: 'result, version 4, says which answers were given with their premises',
+    open: () => documentsIn('result-v4.json').map(({ answers, premises }) => ({ answered: Object.keys(answers).sort(), premises })),
+    means: [{ answered: ['1.1', '1.2', '1.3'], premises: ['1.2', '1.3'] }],
   },
 ]);

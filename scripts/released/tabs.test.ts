@@ -105,6 +105,26 @@ testFormats([
     means: ['c7e7cb1722bfc', '1fabcc09f7e798', [41, 115]],
   },
   {
+    format: 'tab save with the branches of a run that was left',
+    async open() {
+      const { back, ...tab } = JSON.parse(golden('tab-with-left-run-3.0.0.json'));
+      const session = await reload(tab);
+      const runOf = () => ({
+        name: session.scenario().name,
+        hash: placeOf(session).hash,
+        branchEnds: session.branches().map(({ parted, length }) => parted + length),
+      });
+      const open = runOf();
+      await session.openLink(back);
+      await session.idle();
+      return [open, runOf()];
+    },
+    means: [
+      { name: 'calm-election', hash: '191a9b94096653', branchEnds: [31] },
+      { name: 'minority-partition', hash: '1d1eff62d8981c', branchEnds: [41, 115] },
+    ],
+  },
+  {
     format: 'kept run',
     open: async () => placeOf(await reload(browserProfile('ff16131').tabs[1])),
     means: { cursor: 1_480, head: 1_481, hash: '1718228c629ee' },
