@@ -192,7 +192,8 @@ export class Pacer {
     if (scene === undefined) return;
     if (this.#canAnnounce(scene, cursor)) this.#replayed.announce(scene);
     // Next scene leaves out the headlines on the way, as it does between an author's scenes. It pauses on arrival, so no hold is needed.
-    else if (this.#goal.type === 'next-scene') this.#scenes.setReplayedScene({ frame: scene.frame, letters: 0 });
+    // In Manual it keeps them, because the order of the deliveries is what the scene shows.
+    else if (this.#goal.type === 'next-scene' && !scene.isManual) this.#scenes.setReplayedScene({ frame: scene.frame, letters: 0 });
   }
 
   /** Returns true if the scene's first command lies ahead, and nothing before it remains to be told. */

@@ -23,6 +23,8 @@ export interface ReplayedScene {
   readonly isLast: boolean;
   /** The previous scene has told all that happens before `start`. */
   readonly followsResult: boolean;
+  /** The scene was made in Manual, where each of its events follows from a choice of the user. */
+  readonly isManual: boolean;
 }
 
 /** The scenes of the user's commands. The page computes them on demand, because the last one can settle with any new frame. */

@@ -6,7 +6,7 @@ import { EN } from '#view/text';
 import { markOf } from '#view/timeline';
 import { ownCommandsOf } from '../../state/scene-source.ts';
 import { FIGURE_7, figure7ByHand, generatedRun, manualRun, replayOf } from './by-hand.testkit.ts';
-import { narratedRun } from './playback.testkit.ts';
+import { narratedRun, playHeadlines } from './playback.testkit.ts';
 import { playbackNarration } from './playback-narration.ts';
 
 test.each([
@@ -89,4 +89,16 @@ test('Next scene announces a command only while it lies ahead', async () => {
   const after = scene.commands.at(-1).frame + 1;
   expect(session.frame(after).manual).toBe('busy');
   expect(headlineAt(after)).toBe('Playing to the next scene');
+});
+
+test('within a scene in Manual, Next scene narrates as Play does', async () => {
+  const run = figure7ByHand({});
+  const headlines = async (options) => {
+    const { testSession } = await replayOf(run);
+    testSession.session.seek(run.world.frames.find(({ event }) => event.command?.type === 'deliver').number);
+    return (await playHeadlines(testSession, { ownAfter: 0, calmSeconds: 300, ...options })).map(({ headline }) => headline);
+  };
+  const toNextScene = await headlines({ stopsAtScene: true });
+  expect(toNextScene.length).toBeGreaterThan(1);
+  expect(toNextScene).toEqual((await headlines({ isByUser: true })).slice(0, toNextScene.length));
 });

@@ -40,7 +40,7 @@ export function tellScenes(session, scenes, isComplete = true) {
 /** Returns each headline with its sentence, its seconds, and the steps at which time stood still under it. It ends early at a headline that matches `until`. */
 export async function playHeadlines(
   { session, pass }: TestSession,
-  { seconds = 300, isFirstVisit = false, scenes = [], until = /$^/, calmSeconds = 4, ownAfter = undefined, isByUser = false } = {},
+  { seconds = 300, isFirstVisit = false, scenes = [], until = /$^/, calmSeconds = 4, ownAfter = undefined, ...start } = {},
 ) {
   const run = { ...narratedRun(session), scenes, ownCommands: ownCommandsOf(session, ownAfter) };
   const shown = [];
@@ -54,7 +54,7 @@ export async function playHeadlines(
       () => EN,
     ),
   });
-  session.play(undefined, { isByUser });
+  session.play(undefined, start);
   for (let frame = 0; frame < (seconds * 1_000) / FRAME_MILLIS && calmFrames * FRAME_MILLIS < calmSeconds * 1_000; frame += 1) {
     // A violation pauses playback, and the user then plays on to the remaining scenes.
     if (!session.store.getState().playing && session.store.getState().cursor < scenes.at(-1)?.frame) {
