@@ -32,6 +32,13 @@ test.each([
   expect(geometry.stats).toBeGreaterThan(0);
 });
 
+test.each([3, 11])('at its unfolded width, a long log of commands with %i letters is whole and has no empty column', (commandLetters) => {
+  const long = content(812, 5, { commandLetters });
+  const width = logGeometry('main', { width: 1e9, height: 460 }, long).unfoldedWidth;
+  expect(logGeometry('main', { width, height: 460 }, long)).toMatchObject({ width, foldedColumns: 0, emptySlots: 0, showsCommands: true });
+  expect(logGeometry('main', { width: width - 1, height: 460 }, long).foldedColumns).toBeGreaterThan(0);
+});
+
 test('the twelve columns of Figure 7 fit on a phone', () => {
   expect(
     logGeometry('main', { width: 390, height: 240 }, content(12, 7, { isGiven: true, tags: { state: 74 } })).width,
