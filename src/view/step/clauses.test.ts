@@ -102,6 +102,12 @@ test('a command is told as what happens, whoever gave it, and as nothing when it
   expect(narrate(...lastTwo(world), EN).what).toBe('Network partition: {1, 2} and {3, 4, 5}.');
 });
 
+test('groups that share a node are told by their shape, and not as a partition', () => {
+  const { world } = settledRun();
+  world.act({ type: 'partition', groups: [1, 3, 4, 5].map((id) => [2, id]) });
+  expect(narrate(...lastTwo(world), EN).what).toBe('Only node 2 reaches the others.');
+});
+
 /** Anything a person can do, at node a (and b), from a number. */
 function someCommand(dice: number): Command {
   const node = (dice % 5) + 1;
