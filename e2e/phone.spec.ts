@@ -366,3 +366,14 @@ test('the inspector shows a message from its top after a node was scrolled', asy
   await expect(body).toContainText('prevLogIndex');
   expect(await body.evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 });
+
+test('the Client panel shows Send without scrolling, for every operation', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('?tab=client#leader-crash?step=60');
+  const form = page.getByRole('form', { name: 'Client' });
+  for (const operation of ['put', 'get', 'delete', 'compare and set']) {
+    await form.getByText(operation, { exact: true }).tap();
+    await expect(form.getByRole('button', { name: 'Send' })).toBeInViewport({ ratio: 1 });
+  }
+});

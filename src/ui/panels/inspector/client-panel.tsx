@@ -60,9 +60,12 @@ function ClientForm({ frame }: { readonly frame: Frame }) {
         onChoose={setType}
       />
       <TextField label={client.key} value={key} onChange={setKey} required id="client-key" />
-      {type === 'cas' && <TextField label={client.expect} hint={client.expectHint} value={expect} onChange={setExpect} />}
+      {type === 'cas' && <TextField label={client.expect} value={expect} onChange={setExpect} />}
       {(type === 'put' || type === 'cas') && <TextField label={client.value} value={value} onChange={setValue} />}
-      <label className={styles.field}>
+      <Button kind="strong" type="submit" disabled={!canGive(request)}>
+        {client.send}
+      </Button>
+      <label className={`${styles.field} ${styles.receiver}`}>
         <span>{client.node}</span>
         <select className={styles.input} value={node} onChange={(event) => setNode(Number(event.target.value))}>
           <option value={0}>{leader === undefined ? client.toNobody : client.toLeader(leader.id)}</option>
@@ -73,9 +76,7 @@ function ClientForm({ frame }: { readonly frame: Frame }) {
           ))}
         </select>
       </label>
-      <Button kind="strong" type="submit" disabled={!canGive(request)}>
-        {client.send}
-      </Button>
+      {type === 'cas' && <p className={styles.hint}>{client.expectHint}</p>}
     </form>
   );
 }
@@ -90,12 +91,11 @@ interface TextFieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  readonly hint?: string;
   readonly required?: boolean;
   readonly id?: string;
 }
 
-function TextField({ label, value, onChange, hint, required = false, id }: TextFieldProps) {
+function TextField({ label, value, onChange, required = false, id }: TextFieldProps) {
   return (
     <label className={styles.field}>
       <span>{label}</span>
@@ -104,7 +104,6 @@ function TextField({ label, value, onChange, hint, required = false, id }: TextF
         className={styles.input}
         value={value}
         required={required}
-        placeholder={hint}
         autoComplete="off"
         spellCheck={false}
         onFocus={(event) => event.target.select()}
