@@ -14,7 +14,7 @@ test('in a scene about a snapshot, the other messages recede, and no row is fram
   const backings = visible('[data-message] > [data-backing]');
   expect(backings, 'no line shows through a pale token').toHaveLength(visible('[data-message] > [data-face="sign"]').length);
   expect(visible('[data-part="tag-frame"], [data-check]')).toEqual([]);
-  expect(textsOf(visible('[data-part="ring-key"] text'))).toEqual(['election timer', 'heartbeat']);
+  expect(textsOf(visible('[data-part="ring-key"] text'))).toEqual(['election timer', 'heartbeat', 'commit index']);
 });
 
 test.each([PROJECTOR, PHONE])('$name: a winner has one tally, and its own messages do not recede', async (screen) => {
@@ -39,6 +39,21 @@ test('a divided slide has the logs’ key, and names no heartbeat where it draws
   const { visible } = await mountStage(PROJECTOR, 'ack-before-disk', { frame: 37 });
   expect(textsOf(visible('[data-part="log-key"] li'))).toEqual(['≠conflict', 'in memory', 'on disk', 'committed']);
   expect(textsOf(visible('[data-part="ring-key"] text'))).toEqual(['election timer']);
+});
+
+test.each([LAPTOP, PHONE, PROJECTOR])('$name: the ring’s key names the election options that are on', async (screen) => {
+  const { visible, faults } = await mountStage(screen, 'quiet-hub', { frame: 0 });
+  expect(textsOf(visible('[data-part="ring-key"] text'))[0]).toBe('PreVote on');
+  expect(faults()).toEqual([]);
+});
+
+test('a slide’s key names the commit index while a token carries it', async () => {
+  const { visible, show } = await mountStage(PROJECTOR, 'leader-crash', { frame: 0 });
+  const key = () => textsOf(visible('[data-part="ring-key"] text'));
+  expect(key()).toEqual(['election timer']);
+  await show({ frame: 60 });
+  expect(visible('[data-sign="commit"]')).not.toEqual([]);
+  expect(key()).toContain('commit index');
 });
 
 test('an arriving entry keeps its command in a narrow column', async () => {

@@ -80,6 +80,8 @@ export const RING_EN = {
     `${count} more ${areWaiting ? 'waiting ' : ''}${count === 1 ? 'message' : 'messages'}: open their list`,
   beforePartition: (name: string) => `${name}, sent before the partition`,
   timerKey: 'election timer',
+  commitKey: 'commit index',
+  optionKey: (name: string) => `${name} on`,
   wall: 'Partition',
   wallHeals: 'Heal the partition',
   unknownRole: 'role unknown',

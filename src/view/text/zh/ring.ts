@@ -74,6 +74,8 @@ export const RING_ZH: Catalogue['ring'] = {
   moreName: (count, areWaiting) => `另有 ${count} 条消息${areWaiting ? '在等待' : ''}：打开列表`,
   beforePartition: (name) => `${name}（分区前发出）`,
   timerKey: '选举计时器',
+  commitKey: '提交索引',
+  optionKey: (name) => `${name} 开启`,
   wall: '分区',
   wallHeals: '恢复网络',
   unknownRole: '角色未知',

@@ -47,7 +47,7 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const space = annotated.space.fork();
   const hasWaiting = layout.rows !== undefined && frame.flights.some((flight) => isWaiting(flight) && (showsMessage?.(flight) ?? true));
   const { nodes, clients } = fillPlaces(layout, { space, arrow: annotated.arrow?.line, hasWaiting }, content);
-  const key = annotated.places.key && space.place([annotated.places.key]);
+  const key = annotated.places.key && space.place(annotated.places.key);
   const pipelines = placePipelines(layout, frame, wording.setup, space);
   return { nodes: useSameItems(nodes), clients, key, pipelines, votes: useVoteLines(frame, layout, space), space };
 }
