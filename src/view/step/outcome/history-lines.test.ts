@@ -32,7 +32,7 @@ describe('a sentence claims no more than its record', () => {
       .write('1')
       .wait(400_000);
     const lines = linesAtOutcome(run.give({ type: 'heal-all' }, { type: 'transfer-leader', node: 1, to: 2 }));
-    expect(lines[1]).toMatch(/^Leaders: Node 1 \(term 1, deposed by node 2’s term \d\)/);
+    expect(lines[1]).toMatch(/^Leaders: Node 1 \(term 1, stepped down when it learned of term \d from node 2\)/);
   });
 
   test('a transfer with a handover is called one', () => {
