@@ -33,6 +33,9 @@ async function download(page, context) {
           targets: attributes('Relationship:not([TargetMode])', 'Target'),
           links: attributes('Relationship[TargetMode]', 'Target'),
           declared: attributes('Override', 'PartName'),
+          ids: attributes('cNvPr', 'id'),
+          misplaced: xml.querySelectorAll('r ~ pPr').length,
+          rows: [...xml.querySelectorAll('tr')].map((row) => [...row.querySelectorAll('tc')].map((cell) => cell.textContent.trim())),
           descriptions: attributes('pic cNvPr', 'descr'),
           text: [...xml.querySelectorAll('t')].map((each) => each.textContent).join('\n'),
         };
@@ -46,6 +49,7 @@ async function download(page, context) {
   );
   expect(named.filter((name) => !(name in parts))).toEqual([]);
   const slides = read.filter(({ name }) => /^ppt\/slides\/slide\d+\.xml$/.test(name));
+  expect(slides.filter(({ ids, misplaced }) => misplaced > 0 || new Set(ids).size < ids.length)).toEqual([]);
   const notes = read.filter(({ name }) => name.startsWith('ppt/notesSlides/')).map(({ text }) => text);
   return { slides, notes: notes.join(), links: read.flatMap(({ links }) => links) };
 }
@@ -67,6 +71,27 @@ test('a handout becomes slides, whose answers and speaker notes follow its check
   const forStudents = await download(page, context);
   expect(forStudents.slides.map(({ text }) => text).join()).not.toMatch(/Elected|Answer/);
   expect(forStudents.notes).toContain('Only for me');
+});
+
+test('a table, a link and the drawing of a proof reach their slides, and a slide says if a link is too long', async ({ page, context }) => {
+  const table = 'See [the paper](https://raft.github.io/raft.pdf) first.\n\n| Nodes | Majority |\n| --- | --- |\n| 3 | 2 |\n| 5 |';
+  const parts = [
+    { type: 'slide', title: 'Table', text: table },
+    { type: 'slide', title: 'Link', text: `[A](#${'a'.repeat(1_990)})` },
+    { type: 'slide', title: 'Proof', text: '![Majorities overlap.](picture:proof-overlap)' },
+  ];
+  await page.goto(`./#lecture?lecture=${await deflate(JSON.stringify({ version: 2, title: 'Mixed', parts }))}&show=handout`);
+  const { slides, links } = await download(page, context);
+  expect(slides[1].rows).toEqual([
+    ['Nodes', 'Majority'],
+    ['3', '2'],
+    ['5', ''],
+  ]);
+  expect(links).toEqual(['https://raft.github.io/raft.pdf']);
+  expect(slides.map(({ text }) => text.includes('A link was left out')).slice(0, 4)).toEqual([false, false, true, false]);
+  await expect(page.getByText(/Some links are too long/)).toBeVisible();
+  expect(slides[3].descriptions).toEqual(['V took part in both decisions']);
+  expect(slides[3].text).not.toContain('1. 1.');
 });
 
 test('Export gives the story of a run, and each slide links to its step', async ({ page, context }) => {

@@ -4,6 +4,6 @@ export { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture, viewTitle }
 export { PicturePreview } from '../files/picture-preview.tsx';
 export { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
 export { draw, fitsPng, type Picture, pngOf, withFonts } from '../pictures/picture.ts';
-export { stagePicture } from '../pictures/stage-picture.ts';
+export { elementPicture, stagePicture } from '../pictures/stage-picture.ts';
 export { pictureStamp } from '../pictures/stamp.ts';
 export { diagramRun } from '../stage/space-time/use-diagram.ts';

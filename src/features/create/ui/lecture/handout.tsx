@@ -135,7 +135,8 @@ async function slidesOf(
   const parts = deck.parts.map(async ({ title, notes }, position) => {
     const blocks = [...(article?.children[position]?.querySelectorAll<HTMLElement>(':scope > div') ?? [])];
     const stories = blocks.filter(({ dataset }) => dataset.story !== undefined);
-    const own = (await lessons.get(position)?.(title, shown.answers)) ?? (blocks[0] === undefined ? [] : textSlides(blocks[0], title));
+    const own =
+      (await lessons.get(position)?.(title, shown.answers)) ?? (blocks[0] === undefined ? [] : await textSlides(blocks[0], title));
     const all = [...own, ...stories.flatMap((story) => storySlides(story, linkLabel))];
     return all.map((slide, at) => (at === 0 && shown.notes ? { ...slide, notes } : slide));
   });

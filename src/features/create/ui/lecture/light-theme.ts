@@ -10,3 +10,15 @@ export function useLightTheme(isDrawing: boolean): void {
     return () => void Object.assign(dataset, { theme });
   }, [isDrawing]);
 }
+
+/** Calls `draw` while the page is light. The browser does not paint in between. */
+export function inLightTheme<T>(draw: () => T): T {
+  const { dataset } = document.documentElement;
+  const { theme } = dataset;
+  dataset.theme = 'light';
+  try {
+    return draw();
+  } finally {
+    Object.assign(dataset, { theme });
+  }
+}

@@ -15,19 +15,27 @@ export function lessonSlides(
   text: CreateText,
 ): readonly Slide[] {
   const scenes = printedScenes(steps, hasAnswers);
+  const withFigure = (slide: Slide, figure: SceneFigure | undefined): Slide => {
+    const lacksPicture = figure !== undefined && figure.picture === undefined;
+    return {
+      ...slide,
+      ...figure,
+      blocks: lacksPicture ? [...slide.blocks, { text: text.create.lecture.handout.noPicture }] : slide.blocks,
+    };
+  };
   return stopsOf(steps).flatMap(({ step: at, hasActed }): Slide | [] => {
     const scene = scenes[at];
     if (scene === undefined) return [];
     const { name, note, you, question } = scene;
-    if (question !== undefined && hasActed) return { ...figures[at], ...questionText(question, hasAnswers, text) };
+    if (question !== undefined && hasActed) return withFigure(questionText(question, hasAnswers, text), figures[at]);
     const said = [note, you === undefined ? '' : text.create.lecture.handout.command(you.text)].filter((each) => each !== '');
     // The question's own slide has the same picture.
     if (question !== undefined && name === '' && said.length === 0) return [];
-    return { ...figures[at], title: name || title, paragraphs: said.map((each) => ({ text: each })) };
+    return withFigure({ title: name || title, blocks: said.map((each) => ({ text: each })) }, figures[at]);
   });
 }
 
-function questionText(question: Question, hasAnswer: boolean, { present, language }: CreateText): Pick<Slide, 'title' | 'paragraphs'> {
+function questionText(question: Question, hasAnswer: boolean, { present, language }: CreateText): Pick<Slide, 'title' | 'blocks'> {
   const answers = answersOf(question);
   const correct = answers.filter(({ isRight }) => isRight).map(({ name, text }) => (text === '' ? present.nodes(name) : name));
   const lines = [
@@ -35,5 +43,5 @@ function questionText(question: Question, hasAnswer: boolean, { present, languag
     ...answers.flatMap(({ name, text }) => (text === '' ? [] : `${name}. ${text}`)),
     ...(hasAnswer ? [`${present.answer} ${correct.join(', ')}`] : []),
   ];
-  return { title: question.text, paragraphs: lines.map((line): Paragraph => ({ text: line })) };
+  return { title: question.text, blocks: lines.map((line): Paragraph => ({ text: line })) };
 }

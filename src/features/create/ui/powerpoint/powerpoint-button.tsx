@@ -31,11 +31,11 @@ export function PowerPointButton({ title, slides, kind = 'quiet' }: PowerPointBu
     const [writer, content = []] = await Promise.all([WRITER.fetchOrFail().catch(() => undefined), slides?.()]);
     if (writer === undefined) return say(screen.notLoaded.text, true);
     const onProgress = (done: number, total: number): void => void (signal.aborted || say(words.writing(done + 1, total)));
-    const bytes = await writer.writePptx(content, { title, language: language === 'zh' ? 'zh-CN' : 'en-GB', toPng, onProgress, signal });
+    const options = { title, language: language === 'zh' ? 'zh-CN' : 'en-GB', linkTooLong: words.linkTooLong };
+    const bytes = await writer.writePptx(content, { ...options, toPng, onProgress, signal });
     const name = `${fileStem(title)}.pptx`;
     save(name, new Blob([bytes], { type: MEDIA_TYPE }));
-    const lacksLinks = content.some(({ link }) => (link?.address.length ?? 0) > writer.LONGEST_LINK);
-    say(screen.sentences([savedText(file, name), ...(lacksLinks ? [words.lacksLinks] : [])]));
+    say(screen.sentences([savedText(file, name), ...(content.some(writer.lacksLink) ? [words.lacksLinks] : [])]));
   };
   const cancel = (): void => {
     stop();

@@ -4,7 +4,21 @@ export interface Paragraph {
   readonly text: string;
   /** The depth of a list item, from 0. Absent for an ordinary paragraph. */
   readonly level?: number;
+  /** The links within the text, in its order. */
+  readonly links?: readonly Link[];
 }
+
+export interface Link {
+  readonly address: string;
+  readonly label: string;
+}
+
+export interface Table {
+  /** The first row is the header. All rows have the same number of cells. */
+  readonly rows: readonly (readonly Paragraph[])[];
+}
+
+export type Block = Paragraph | Table;
 
 export interface SlidePicture {
   /** The address of an image, which may be an SVG. */
@@ -14,9 +28,9 @@ export interface SlidePicture {
 
 export interface Slide {
   readonly title: string;
-  readonly paragraphs: readonly Paragraph[];
+  readonly blocks: readonly Block[];
   readonly picture?: SlidePicture | undefined;
-  readonly link?: { readonly address: string; readonly label: string } | undefined;
+  readonly link?: Link | undefined;
   readonly notes?: string;
 }
 
@@ -35,7 +49,7 @@ interface Layout {
 
 /** The boxes on a slide of 13.33 by 7.5 inches. */
 export const TITLE_BOX: Box = { x: 0.5, y: 0.2, w: 12.3, h: 0.85 };
-export const LINK_BOX: Box = { x: 0.5, y: 6.95, w: 6, h: 0.4 };
+export const LINK_BOX: Box = { x: 0.5, y: 6.95, w: 12.3, h: 0.4 };
 export const LAYOUTS = {
   Text: { body: { x: 0.5, y: 1.15, w: 12.3, h: 5.7 } },
   Scene: { body: { x: 0.5, y: 1.05, w: 12.3, h: 1.15 }, picture: { x: 0.5, y: 2.25, w: 12.3, h: 4.65 } },
@@ -52,6 +66,8 @@ const BOLD_WIDTH = 1.15;
 const LINE_HEIGHT = 1.25;
 /** The space after a paragraph, in points. */
 export const PARAGRAPH_SPACE = 5;
+/** The padding of a table's row, and the space below a table, in inches. */
+const TABLE_SPACE = { row: 0.05, below: 0.15 };
 
 export interface FittedSlide extends Slide {
   readonly layout: keyof typeof LAYOUTS;
@@ -66,36 +82,71 @@ export function fitSlide(slide: Slide): readonly FittedSlide[] {
     Math.min(...TITLE_SIZES);
   const layouts = slide.picture === undefined ? (['Text'] as const) : (['Scene', 'Text and picture'] as const);
   for (const layout of layouts) {
-    const bodySize = BODY_SIZES.find((size) => fits(slide.paragraphs, LAYOUTS[layout].body, size));
+    const bodySize = BODY_SIZES.find((size) => fits(slide.blocks, LAYOUTS[layout].body, size));
     if (bodySize !== undefined) return [{ ...slide, layout, titleSize, bodySize }];
   }
   const [layout, bodySize] = [layouts.at(-1) ?? 'Text', Math.min(...BODY_SIZES)];
   const { body } = LAYOUTS[layout];
-  const pages: Paragraph[][] = [];
-  for (const paragraph of slide.paragraphs.flatMap((each) => splitToFit(each, body, bodySize))) {
+  const pages: Block[][] = [];
+  for (const block of slide.blocks.flatMap((each) => splitToFit(each, body, bodySize))) {
     const page = pages.at(-1);
-    if (page !== undefined && fits([...page, paragraph], body, bodySize)) page.push(paragraph);
-    else pages.push([paragraph]);
+    if (page !== undefined && fits([...page, block], body, bodySize)) page.push(block);
+    else pages.push([block]);
   }
-  return pages.map((paragraphs) => ({ ...slide, paragraphs, layout, titleSize, bodySize }));
+  return pages.map((blocks) => ({ ...slide, blocks, layout, titleSize, bodySize }));
 }
 
-/** Halves a paragraph, at a space if it has one, until each piece fits into the box. */
-function splitToFit(paragraph: Paragraph, box: Box, size: number): readonly Paragraph[] {
-  if (fits([paragraph], box, size)) return [paragraph];
+/** Halves a block until each piece fits into the box. */
+function splitToFit(block: Block, box: Box, size: number): readonly Block[] {
+  const halves = fits([block], box, size) ? undefined : 'rows' in block ? halvesOfTable(block) : halvesOfParagraph(block);
+  return halves?.flatMap((half) => splitToFit(half, box, size)) ?? [block];
+}
+
+/** Cuts at a space if there is one. */
+function halvesOfParagraph(paragraph: Paragraph): readonly Paragraph[] {
   const letters = [...paragraph.text];
   const middle = Math.ceil(letters.length / 2);
   const cut = letters.lastIndexOf(' ', middle - 1) + 1 || middle;
-  return [letters.slice(0, cut), letters.slice(cut)].flatMap((part) => splitToFit({ ...paragraph, text: part.join('') }, box, size));
+  return [letters.slice(0, cut), letters.slice(cut)].map((half) => ({ ...paragraph, text: half.join('') }));
 }
 
-/** Estimates the height of the text, because the fonts of the program that opens the file are not known. */
-function fits(paragraphs: readonly Paragraph[], { w, h }: Box, size: number): boolean {
-  const heightOf = ({ text, level = -1 }: Paragraph): number => {
-    const wide = text.match(/[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/gu)?.length ?? 0;
-    const width = size * (wide * LETTER_WIDTH.wide + (text.length - wide) * LETTER_WIDTH.narrow);
-    const room = (w - 0.2 - 0.35 * Math.min(level + 1, 4)) * POINTS_PER_INCH;
-    return Math.max(1, Math.ceil(width / room)) * size * LINE_HEIGHT + PARAGRAPH_SPACE;
-  };
-  return paragraphs.reduce((sum, paragraph) => sum + heightOf(paragraph), 0) <= h * POINTS_PER_INCH;
+/** Both halves get the header. Returns undefined if there is only one other row. */
+function halvesOfTable({ rows: [header = [], ...rows] }: Table): readonly Table[] | undefined {
+  const cut = Math.ceil(rows.length / 2);
+  return rows.length < 2 ? undefined : [rows.slice(0, cut), rows.slice(cut)].map((half) => ({ rows: [header, ...half] }));
+}
+
+function fits(blocks: readonly Block[], { w, h }: Box, size: number): boolean {
+  return heightOf(blocks, w, size) <= h;
+}
+
+/** Estimates the height in inches, because the fonts of the program that opens the file are not known. */
+export function heightOf(blocks: readonly Block[], width: number, size: number): number {
+  const heights = blocks.map((block) =>
+    'rows' in block ? sum(gridOf(block, width, size).heights) + TABLE_SPACE.below : paragraphHeight(block, width, size),
+  );
+  return sum(heights);
+}
+
+/** Returns the sizes of a table's columns and rows in inches. A column with longer text is wider, but less than in proportion. */
+export function gridOf({ rows }: Table, width: number, size: number): { readonly widths: number[]; readonly heights: number[] } {
+  const weights = (rows[0] ?? []).map((_cell, column) => Math.sqrt(Math.max(1, ...rows.map((row) => textWidth(row[column]?.text ?? '')))));
+  const widths = weights.map((weight) => (width * weight) / sum(weights));
+  const heights = rows.map((row) => TABLE_SPACE.row + Math.max(...row.map((cell, at) => paragraphHeight(cell, widths[at] ?? width, size))));
+  return { widths, heights };
+}
+
+function paragraphHeight({ text, level = -1 }: Paragraph, width: number, size: number): number {
+  const room = Math.max(size, (width - 0.2 - 0.35 * Math.min(level + 1, 4)) * POINTS_PER_INCH);
+  return (Math.max(1, Math.ceil((size * textWidth(text)) / room)) * size * LINE_HEIGHT + PARAGRAPH_SPACE) / POINTS_PER_INCH;
+}
+
+/** In units of the type size. */
+function textWidth(text: string): number {
+  const wide = text.match(/[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/gu)?.length ?? 0;
+  return wide * LETTER_WIDTH.wide + (text.length - wide) * LETTER_WIDTH.narrow;
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, each) => total + each, 0);
 }

@@ -134,13 +134,15 @@ export function ProofOnPaper({ name, caption }: PlacedPicture): ReactNode {
   const id = name as ProofId;
   const { title, claim, method, lines } = proofText(id, language);
   return (
-    <div className={styles.paper}>
+    <div className={styles.paper} data-part="printed-proof">
       <p>
         <strong>{words.named(title)}</strong> {caption || claim}
       </p>
       <p>{method}</p>
       <ProofLines lines={lines.map(({ text }) => text)} />
-      <ProofDrawing id={id} line={lines.length} />
+      <div>
+        <ProofDrawing id={id} line={lines.length} />
+      </div>
     </div>
   );
 }
