@@ -23,11 +23,11 @@ export function highestTerm(frame: Frame | undefined): number {
 }
 
 /** Goes to a frame without playing. `target` is that frame, which the session may not have computed yet. */
-export async function skipTo(session: Session, target: Frame): Promise<void> {
+export async function skipTo(session: Session, target: Frame, jump = (): Promise<void> => session.runTo(target.number)): Promise<void> {
   const { cursor } = session.store.getState();
   const skip = { from: cursor, to: target.number, terms: highestTerm(target) - highestTerm(session.frame(cursor)), isDone: false };
   skipState.set(session, { skip });
-  await session.runTo(target.number);
+  await jump();
   if (skipState.get(session).skip !== skip) return;
   skipState.set(session, { skip: session.store.getState().cursor === target.number ? { ...skip, isDone: true } : undefined });
 }
