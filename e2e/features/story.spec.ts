@@ -38,7 +38,10 @@ test('a student starts a received lecture, and Next leads through its parts and 
   await button(page, 'Next').click();
   await expect(heading(page)).toContainText('wins term 2');
   await button(page, 'Next').click();
-  await expect(page.getByText(/^Skipped \d+ steps with \d+ more terms\.$/)).toBeVisible({ timeout: 60_000 });
+  const notice = await page.getByText(/^Skipped \d+ steps with \d+ more terms\.$/).boundingBox({ timeout: 60_000 });
+  expect(notice.y + notice.height, 'the notice covers neither the text nor the picture').toBeLessThan(
+    (await heading(page).boundingBox()).y,
+  );
   await expect(heading(page)).toContainText('new leaders');
   await button(page, 'Next').click();
   await expect(heading(page)).toHaveText('A stale hub');

@@ -26,7 +26,7 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
       {!isPresented && <OfflineNotice />}
       <Status isPresented={isPresented} />
       <RandomFaults />
-      <SkipNotice />
+      <SkipNotice isPresented={isPresented} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** Says what a jump over repetition skips, and how far it has come. It lies over the picture, which therefore does not move. */
+/** Says what a jump over repetition skips, and how far it has come. It lies at the window's edge, so it neither covers nor moves the picture. */
 import { type ReactNode, useEffect, useState } from 'react';
 import { LIMITS } from '#sim';
 import { useSession, useText } from '../../session-context.tsx';
@@ -9,7 +9,10 @@ import styles from './skip-notice.module.css';
 const PROGRESS_INTERVAL = 100;
 const READING_TIME = 4_000;
 
-export function SkipNotice(): ReactNode {
+/** Only a popover can leave the stage, which contains its fixed descendants. */
+const show = (notice: HTMLElement | null): void => notice?.showPopover();
+
+export function SkipNotice({ isPresented }: { readonly isPresented: boolean }): ReactNode {
   const session = useSession();
   const { skip: words } = useText().situation;
   const { skip } = skipState.useValue();
@@ -26,7 +29,7 @@ export function SkipNotice(): ReactNode {
   if (skip === undefined) return null;
   const { from, to, terms, isDone } = skip;
   return (
-    <p className={styles.notice} role="status" data-paper="no">
+    <p ref={show} popover="manual" className={styles.notice} role="status" data-presented={isPresented} data-paper="no">
       {(isDone ? words.done : words.going)(to - from, terms)}
       {!isDone && <progress aria-label={words.going(to - from, terms)} max={to - from} value={Math.max(0, computed - from)} />}
     </p>
