@@ -4,14 +4,16 @@ import { lastBoot, lastCommonFrame, type Session } from '#session';
 import { type FrameNumber, followsRaft, mapPair, type Pair } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import { commandScenesOf, type NarratedRun, type RowStory, rowStory, sceneRows, stateSentences } from '#view/step';
-import type { Catalogue } from '#view/text';
+import { type Catalogue, sentenceOf } from '#view/text';
 import { comparisonFor } from '../../compare/controller.ts';
 import { outcomeHeadline, ruleHeadline } from '../../compare/headline.ts';
 import { outcomeFrames, outcomesAt } from '../../compare/outcomes.ts';
 import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
+import { highestTerm, REPETITION } from '../../stage/skip/skip.ts';
 import { comparisonState, cursorOf, type OpenComparison } from '../../state/comparison.ts';
 import { sideTitles } from '../../state/side-titles.ts';
 import { narratedRun } from '../../state/step.ts';
+import { optionSentences } from './background.ts';
 import { fitsHeading, setUpScene } from './story-scenes.ts';
 
 /** The last scene is the harm or the outcomes. The scenes of a preset describe only its first run, so only bookmarks precede it. */
@@ -60,9 +62,10 @@ function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): r
   const holds = (sentence: string): boolean => inSecond.includes(sentence);
   const { whichDiffers: question, twoRuns: fallback } = text.situation;
   const { title } = session.store.getState();
-  if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, holds }, text), frame }];
+  const options = optionSentences([session.setup(), second.setup()], text);
+  if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, options, holds }, text), frame }];
   const difference = text.situation.compared(...sideLabels(open, text));
-  const note = text.screen.sentences([...stateSentences(run, frame, text).filter(holds), difference]);
+  const note = text.screen.sentences([...stateSentences(run, frame, text).filter(holds), difference, ...options]);
   return [{ frame, ...withinLimits({ name: title || fallback, note }, question) }];
 }
 
@@ -89,7 +92,7 @@ function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catal
     const { text: consequence, detail } = ruleHeadline(open.rule, undefined, true, text);
     return { name: open.rule[text.language].title, note: sentences([consequence, detail]) };
   }
-  const outcome = outcomesAt(open, frames, text);
+  const outcome = withEndings(open, frames, text);
   const labels = sideLabels(open, text);
   const { text: headline, detail } = outcomeHeadline(open, outcome, labels, text);
   if (outcome.contrast === undefined && outcome.remark?.type !== 'inconclusive') return sharedResult(outcome, labels, headline, text);
@@ -97,6 +100,20 @@ function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catal
   if (detail.startsWith(labels[1]) && fitsHeading(detail)) return { name: detail, note: headline };
   if (fitsHeading(headline)) return { name: headline, note: detail };
   return { name: outcome.contrast === undefined ? text.compare.label : text.situation.differ, note: sentences([headline, detail]) };
+}
+
+/** The contrast names only the first difference. A slide also says how a run ends, if its picture would not match that sentence alone. */
+function withEndings(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
+  const outcome = outcomesAt(open, frames, text);
+  const { contrast, headlines, hasViolation } = outcome;
+  if (contrast === undefined) return outcome;
+  const terms = mapPair(open.comparison.sessions, (session, side) => highestTerm(session.frame(frames[side])));
+  const sentences = mapPair(contrast.sentences, (sentence, side) => {
+    const hasMoreToSay = sentence.text === text.compare.absent.safety || terms[side] - Math.min(...terms) >= REPETITION.terms;
+    const addsEnding = hasMoreToSay && !hasViolation[side] && sentence.text !== headlines[side].text;
+    return addsEnding ? sentenceOf(text.screen.sentences([sentence.text, headlines[side].text])) : sentence;
+  });
+  return { ...outcome, contrast: { ...contrast, sentences } };
 }
 
 /** Says what both runs did. Their headlines can still differ in a detail, such as which node has won. */

@@ -4,6 +4,7 @@ import { BOOKMARK_LENGTH, type Bookmark } from '#scenario';
 import { commandSentences, consequenceText, type NarratedRun, type RowStory, stateSentences } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
+import { optionSentences, withElection } from './background.ts';
 
 /** Set-ups and consequences are added only while a lesson has fewer slides than this. Its opening is always added. */
 const SLIDES = 10;
@@ -17,6 +18,8 @@ interface Opening {
   readonly question: string;
   /** The heading if neither the title nor a command fits. */
   readonly fallback: string;
+  /** The sentences about the cluster's options, which follow those about its state. */
+  readonly options: readonly string[];
   /** Selects the sentences about the state that may be said. */
   readonly holds?: (sentence: string) => boolean;
 }
@@ -34,11 +37,19 @@ export function slideText({ name, note }: SlideText, { screen }: Catalogue): Sli
   return withinLimits({ name: head, note: screen.sentences([note, /^\S*=/.test(rest) ? rest : capitalized(rest)]) });
 }
 
+/** Makes two sentences of one that has a semicolon. */
+function halvesOf(sentence: string, { summary }: Catalogue): readonly string[] {
+  const [, first, second] = /^(.+?)(?:; |；)(.+)$/.exec(sentence) ?? [];
+  return first === undefined || second === undefined ? [sentence] : [summary.headline.sentence([first]), capitalized(second)];
+}
+
 export function setUpScene(run: NarratedRun, { setUp, end, given }: RowStory, opening: Opening, text: Catalogue): Bookmark {
   const frame = setUp ?? end;
   const told = commandSentences(run, given, text);
   const state = stateSentences(run, frame, text, given).filter((sentence) => opening.holds?.(sentence) ?? true);
-  const [first = '', ...others] = told;
+  const [first = '', ...others] = told.flatMap((sentence, at) =>
+    at === 0 && !fitsHeading(sentence) ? halvesOf(sentence, text) : sentence,
+  );
   // The heading takes the first command, so that the note continues in the order of the commands.
   const takesCommand = opening.title === '' && fitsHeading(first);
   const name = takesCommand ? first : opening.title || opening.fallback;
@@ -47,9 +58,15 @@ export function setUpScene(run: NarratedRun, { setUp, end, given }: RowStory, op
   const points = [...new Set(given.flatMap(({ command }) => ('node' in command ? command.node : [])))];
   return {
     frame,
-    ...withinLimits({ name, note: text.screen.sentences(parts) }, opening.question),
+    ...withinLimits({ name, note: text.screen.sentences([...parts, ...opening.options]) }, opening.question),
     ...(given.length > 1 && points.length > 0 && { points }),
   };
+}
+
+function consequenceScene(run: NarratedRun, story: RowStory, text: Catalogue): Bookmark {
+  const { row, consequence: frame = 0 } = story;
+  const { name, note } = consequenceText(run, story, text);
+  return { frame, ...slideText({ name, note: withElection(run, row.first.start, frame, note, text) }, text) };
 }
 
 function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, hasSetUp: boolean, text: Catalogue): Bookmark {
@@ -76,9 +93,15 @@ export function storyScenes(run: NarratedRun, all: readonly RowStory[], title: s
   for (const story of stories.toReversed()) if (story.isOpen && story.setUp !== undefined && hasRoom()) setUps.add(story);
   for (const story of stories.toReversed()) if (setUps.has(story) && story.consequence !== undefined && hasRoom()) consequences.add(story);
   const { question, start } = text.situation;
+  const openingOf = (at: number): Opening => ({
+    title: (opens(at) && title) || '',
+    options: opens(at) ? optionSentences([run.setup()], text) : [],
+    question,
+    fallback: start,
+  });
   const scenes = stories.flatMap((story, at) => [
-    ...(setUps.has(story) ? [setUpScene(run, story, { title: (opens(at) && title) || '', question, fallback: start }, text)] : []),
-    ...(consequences.has(story) ? [{ frame: story.consequence ?? 0, ...slideText(consequenceText(run, story, text), text) }] : []),
+    ...(setUps.has(story) ? [setUpScene(run, story, openingOf(at), text)] : []),
+    ...(consequences.has(story) ? [consequenceScene(run, story, text)] : []),
     outcomeScene(run, story, setUps.has(story), text),
   ]);
   // If the first outcome stands at its commands, there is no set-up that the title could head.
