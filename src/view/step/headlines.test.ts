@@ -3,6 +3,7 @@ import { framesOfActs, PRESETS, playRule, presetScenario, ruleById } from '#scen
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { hubCommand, topologyCommand } from '../network/topology.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
@@ -43,6 +44,20 @@ test('while the leader works, the headline of failed elections names the node th
 test('a leader that can still send is not called partitioned', () => {
   const [cut] = momentsOf('deaf-leader').filter(({ type }) => type === 'partition');
   expect(cut.told(EN)).toBe('Node 1 can send but not receive');
+});
+
+test('a shape that replaces another has its own headline, even if it has as many cuts or fewer', () => {
+  const world = new LocalRun(DEFAULT_SETUP, 1);
+  const shapes = [hubCommand(world.head, 4), topologyCommand('chain', world.head), { type: 'partition', groups: [[1], [2, 3, 4, 5]] }];
+  for (const command of shapes) {
+    for (let step = 0; step < 20; step += 1) world.step();
+    world.act(command);
+  }
+  const moments = new Moments(DEFAULT_SETUP);
+  for (const frame of world.frames.slice(1)) moments.add(world.frames[frame.number - 1], frame);
+  const run = narratedRun(DEFAULT_SETUP, world.frames);
+  const told = moments.all().flatMap((moment) => (moment.type === 'partition' ? momentHeadline(run, moment, EN) : []));
+  expect(told).toEqual(['Only node 4 reaches the others', expect.stringMatching(/chain/), expect.stringMatching(/\{1\}/)]);
 });
 
 test('long options do not push a command out of its headline', () => {

@@ -7,6 +7,7 @@ import type { Frame, NodeView } from '../../frame.ts';
 import { entryAt } from '../../log-view.ts';
 import { storedOn } from '../../quorum.ts';
 import { nodeOf } from '../../role.ts';
+import { linkBetween } from '../liveness/channels.ts';
 import { isMinorEvent } from './minor-events.ts';
 import { type Happening, MOMENTS, type MomentType } from './moment.ts';
 import { isSplitVote } from './split-vote.ts';
@@ -78,13 +79,18 @@ function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean
     return;
   }
   if (command.type === 'run') yield { type: 'typed', command };
-  const cuts = ({ links }: Frame) => links.filter(({ cut }) => cut).length;
-  const [were, are] = [cuts(previous), cuts(frame)];
-  if (frame.links !== previous.links && are !== were) yield { type: are > were ? 'partition' : 'heal', command };
+  // A command that cuts some links and restores others makes a new shape, and is no healing.
+  if (hasOtherCuts(frame, previous)) yield { type: 'partition', command };
+  else if (hasOtherCuts(previous, frame)) yield { type: 'heal', command };
   const type = COMMANDS[command.type].moment;
   if (type === null) return;
   const wasLeader = nodeOf(previous.nodes, nodeIn(frame))?.state === 'StateLeader';
   yield { type, command, other: wasLeader ? nodeIn(frame) : NONE };
+}
+
+/** Returns whether `frame` has a cut link that is not cut in `other`. */
+function hasOtherCuts(frame: Frame, other: Frame): boolean {
+  return frame.links !== other.links && frame.links.some(({ from, to, cut }) => cut && !linkBetween(other.links, from, to)?.cut);
 }
 
 function* roleOfNode(before: NodeView, after: NodeView, previous: Frame, frame: Frame): Generator<Finding> {

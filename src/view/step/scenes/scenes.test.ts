@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { hubCommand, topologyCommand } from '../../network/topology.ts';
 import { EN } from '../../text/en.ts';
 import { marksOf } from '../mark.ts';
 import { SettlingRun } from '../outcome/outcome.testkit.ts';
@@ -94,4 +95,9 @@ test('a write and a membership change that are committed in one scene share thei
   const changes = [{ type: 'ConfChangeRemoveNode', nodeId: 1 }];
   const removal = () => ({ type: 'conf-change', node: 3, changes, transition: 'ConfChangeTransitionAuto', v1: false });
   expect(resultsOf(demonstrate({}, [removal, write(7)]))[0].headline).toBe('x=7 and the removal of node 1 are committed.');
+});
+
+test('a scene does not name a shape of the network that its next command has replaced', () => {
+  const run = demonstrate({}, [(head) => hubCommand(head, 4), (head) => topologyCommand('ring', head)]);
+  expect(rowsOf(run).at(-1).commands).toMatch(/^The links form a ring/);
 });
