@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Frame, LocalRun } from '#sim';
+import { DEFAULT_SETUP, type Frame, type LocalRun } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
+import { hubCommand, topologyCommand } from '../network/topology.ts';
 import { EN } from '../text/en.ts';
 import { actText, compareFrames, numberAtTime } from './compare.ts';
 
@@ -65,5 +66,14 @@ test('both runs are shown at the same moment', () => {
 
 test('an act is told in words', () => {
   const { world } = settledRun();
-  expect(actText(EN, { type: 'crash', node: 3 }, world.head)).toMatch(/node 3/i);
+  expect(actText(EN, { type: 'crash', node: 3 }, world.head, DEFAULT_SETUP)).toMatch(/node 3/i);
+});
+
+test('a shape of the network is told by what it makes, and not by the network before it', () => {
+  const { world } = settledRun();
+  const tell = (command) => actText(EN, command, world.head, DEFAULT_SETUP);
+  expect(tell(topologyCommand('ring', world.head))).toMatch(/form a ring/);
+  world.act(topologyCommand('chain', world.head));
+  expect(tell(hubCommand(world.head, 4))).toBe('Only node 4 reaches the others.');
+  expect(tell({ type: 'partition', groups: [1, 3, 4, 5].map((id) => [2, id]) })).toBe('Only node 2 reaches the others.');
 });

@@ -1,6 +1,7 @@
 /** Two futures of one run side by side, at the same moment: who leads, in which term, what is committed, where the logs part. */
 import type { Entry, EntryId, Index, NodeId, Term } from '#raft';
 import {
+  type ClusterSetup,
   type Command,
   entryAt,
   type Frame,
@@ -11,6 +12,7 @@ import {
   lastIndexOf,
   leaderOf,
   type NodeView,
+  networkAfterEach,
   nodeOf,
   type Role,
   roleOf,
@@ -117,10 +119,13 @@ export function numberAtTime(frameAt: (number: number) => Frame, head: number, t
   );
 }
 
-/** What a person does, in words, as it would be told right after `frame`. */
-export function actText(text: Catalogue, command: Command, frame: Frame): string {
+/** Tells a command that is given after the frame `previous`. A shape of the network is told by the links that the command leaves. */
+export function actText(text: Catalogue, command: Command, previous: Frame, setup: ClusterSetup): string {
+  const setsAllCuts = command.type === 'topology' || command.type === 'partition';
+  const [network] = setsAllCuts ? networkAfterEach(setup, previous.nodes.length, [command]) : [];
+  const frame = { ...previous, links: network?.links ?? previous.links };
   return commandText(
-    { frame, previous: frame, id: 0, before: undefined, after: undefined, t: text.events, text, message: undefined, command },
+    { frame, previous, id: 0, before: undefined, after: undefined, t: text.events, text, message: undefined, command },
     command,
   );
 }

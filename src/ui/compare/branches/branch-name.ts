@@ -21,7 +21,8 @@ export function distinctiveAct(branch: Pick<Branch, 'acts' | 'parted'>, all: rea
 export function branchLabel(text: Catalogue, session: Session, branch: Branch): { readonly command: string; readonly step: FrameNumber } {
   const act = distinctiveAct(branch, session.branches());
   if (act === undefined) return { command: text.time.branches.noActs, step: branch.parted };
-  return { command: actText(text, act.command, session.frame(branch.parted)).replace(/[.。]$/, ''), step: act.after };
+  const sentence = actText(text, act.command, session.frame(branch.parted), session.setup());
+  return { command: sentence.replace(/[.。]$/, ''), step: act.after };
 }
 
 export function branchName(text: Catalogue, session: Session, branch: Branch): string {

@@ -22,7 +22,7 @@ export function ActList({ scenario: { seed, acts } }: { readonly scenario: Scena
           // biome-ignore lint/suspicious/noArrayIndexKey: an act is its place in the list.
           <li key={i}>
             <TextButton onClick={() => session.seek(after + 1)}>{text.screen.events.row(after + 1)}</TextButton>{' '}
-            {actText(text, command, session.frame(after))}
+            {actText(text, command, session.frame(after), open.cluster)}
           </li>
         ))}
       </ol>
