@@ -3,7 +3,7 @@ export type { Causality } from './causality.ts';
 export { extendCausality, future, past } from './causality.ts';
 export { leadersOf, supersedingTerm, timeoutMillis, timerMillis } from './election.ts';
 export type { MessageShape, Role } from './looks.ts';
-export { faceName, messageKind, messageShape, namedType, roleOf, shownRole, termColour, termLook } from './looks.ts';
+export { faceName, messageKind, messageShape, namedType, roleOf, roleWord, shownRole, termColour, termLook } from './looks.ts';
 export type { Majority } from './majority.ts';
 export { majorityOf } from './majority.ts';
 export { messageLabel } from './message-label.ts';

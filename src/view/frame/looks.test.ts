@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { MESSAGE_TYPES, message } from '#raft';
+import { DEFAULT_SETUP, LocalRun } from '#sim';
 import { settledRun } from '#testkit/sim/run';
 import { EN } from '../text/index.ts';
-import { messageKind, messageShape, roleOf, TERM_SLOTS, termLook } from './looks.ts';
+import { messageKind, messageShape, roleOf, roleWord, TERM_SLOTS, termLook } from './looks.ts';
 import { messageLabel } from './message-label.ts';
 
 test('neighbouring terms never look alike, nor do terms a cycle apart', () => {
@@ -27,4 +28,10 @@ test('every message type has a kind, a shape and a label', () => {
     expect(messageShape(type)).toMatch(/^(request|reply|box)$/);
     expect(messageLabel(message(type, {}), EN).length).toBeGreaterThan(0);
   }
+});
+
+test('a node without a replica of the region is not a member, whereas one that has yet to boot is not started', () => {
+  const { head } = new LocalRun(DEFAULT_SETUP, 1);
+  const region = { ...DEFAULT_SETUP, regions: [{ from: '', on: [2, 3, 4] }] };
+  expect(head.nodes.slice(0, 2).map((node) => roleWord(EN, region, node, 'off'))).toEqual(['not a member', 'not started']);
 });

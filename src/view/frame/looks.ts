@@ -4,7 +4,8 @@
  */
 
 import type { Message, MessageType, Term } from '#raft';
-import { type ClusterSetup, type NodeView, type Role, roleOf } from '#sim';
+import { type ClusterSetup, isThere, type NodeView, type Role, roleOf } from '#sim';
+import type { Catalogue } from '../text/catalogue.ts';
 
 export type { Role } from '#sim';
 export { roleOf } from '#sim';
@@ -90,4 +91,9 @@ export function shownRole(node: NodeView, leader: NodeView | undefined): Role {
 export function faceName({ logs }: ClusterSetup, id: number): string {
   const member = logs?.members[id - 1] ?? '';
   return member.replace(/^[a-z]/i, '') === `${id}` ? member : `${id}`;
+}
+
+/** Names a node's role. A node without a replica of the shown region may well be running, so it is not called "not started". */
+export function roleWord({ screen }: Pick<Catalogue, 'screen'>, setup: ClusterSetup, node: NodeView | undefined, role: Role): string {
+  return role === 'off' && node !== undefined && !isThere(node, setup) ? screen.outside : screen.role[role];
 }

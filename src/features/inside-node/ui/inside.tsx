@@ -11,7 +11,7 @@ import { leaveInside, termStyle, useInside, useIsWatched, useLed } from '#ui/kit
 import { useDescribeView } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { openTab } from '#ui/tabs.ts';
-import { type Role, roleOf, shownRole } from '#view/frame';
+import { type Role, roleOf, roleWord, shownRole } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type Contents, contentsOf, describeInside, type InsideScene, insideScene, labelWidth, minHeight } from '../view/index.ts';
@@ -77,7 +77,7 @@ export function Inside() {
   }, []);
   const roomy = scene?.places.roomy ?? true;
   useWheelOut(box);
-  const role = screen.role[now === undefined ? 'off' : shownRole(now, undefined)];
+  const role = roleWord({ screen }, setup, now, now === undefined ? 'off' : shownRole(now, undefined));
   return (
     <section
       ref={root}
@@ -191,7 +191,9 @@ function useTab({ internals, isUp }: InsideScene, node: number): { readonly role
     return isUp ? roleOf({ ...view, health: 'up', state: internals.state }) : shownRole(view, undefined);
   });
   const { inside: words, screen } = useWords(INSIDE_WORDS);
-  return { role, title: words.tab(node, screen.role[role], internals.term) };
+  const setup = useSetup();
+  const word = useSessionState(({ cursor }) => roleWord({ screen }, setup, nodeOf(session.frame(cursor).nodes, node), role));
+  return { role, title: words.tab(node, word, internals.term) };
 }
 
 function Picture({ scene, contents, turn, node }: PictureProps) {

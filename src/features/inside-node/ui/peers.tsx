@@ -3,8 +3,8 @@ import type { NodeId } from '#raft';
 import type { NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { lookInside, NodeShape, pill, termStyle } from '#ui/kit/ring.ts';
-import { useSession } from '#ui/session-context.tsx';
-import { messageKind, messageShape, shownRole } from '#view/frame';
+import { useSession, useSetup } from '#ui/session-context.tsx';
+import { messageKind, messageShape, roleWord, shownRole } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { connectionLine, type InsideScene, labelWidth, type Travelling } from '../view/index.ts';
 import { Loads } from './arrows.tsx';
@@ -16,6 +16,7 @@ const DIAMOND = 0.87;
 
 export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
   const session = useSession();
+  const setup = useSetup();
   const { inside: words, screen } = useWords(INSIDE_WORDS);
   const { peers, places, more, travelling } = scene;
   const { transport } = places.stations;
@@ -33,7 +34,7 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
             transform={`translate(${at.x} ${at.y})`}
             role="button"
             tabIndex={0}
-            aria-label={words.enter(node.id, screen.role[role])}
+            aria-label={words.enter(node.id, roleWord({ screen }, setup, node, role))}
             onClick={() => lookInside(session, node.id)}
             onKeyDown={(event) => {
               if (event.key !== 'Enter') return;
@@ -72,6 +73,7 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
 
 function PeerLabels({ node, scene }: { readonly node: NodeView; readonly scene: InsideScene }) {
   const { inside: words, screen } = useWords(INSIDE_WORDS);
+  const setup = useSetup();
   const { radius, peerTerm, hasRoles } = scene.places;
   const role = shownRole(node, undefined);
   const isInside = peerTerm === 'inside';
@@ -95,7 +97,7 @@ function PeerLabels({ node, scene }: { readonly node: NodeView; readonly scene: 
       )}
       {(hasRoles || peerTerm === 'below') && (
         <text className={styles.peerRole} y={radius + (hasRoles ? 17 : 12)}>
-          {hasRoles ? screen.role[role] : term}
+          {hasRoles ? roleWord({ screen }, setup, node, role) : term}
         </text>
       )}
     </>

@@ -1,14 +1,16 @@
 /** Chooses the node that the Inside view or the Disk view shows. */
 import type { ReactNode } from 'react';
 import type { NodeId } from '#raft';
-import { shownRole } from '#view/frame';
+import { roleWord, shownRole } from '#view/frame';
 import { chooseView, useView } from '../../current-view.ts';
-import { useFrame, useSession, useText } from '../../session-context.tsx';
+import { useFrame, useSession, useSetup, useText } from '../../session-context.tsx';
 import styles from './node-chooser.module.css';
 
 export function NodeChooser({ node }: { readonly node: NodeId }): ReactNode {
   const session = useSession();
-  const { screen, views } = useText();
+  const text = useText();
+  const { views } = text;
+  const setup = useSetup();
   const { name } = useView();
   const { nodes } = useFrame();
   return (
@@ -23,7 +25,7 @@ export function NodeChooser({ node }: { readonly node: NodeId }): ReactNode {
     >
       {nodes.map((each) => (
         <option key={each.id} value={each.id}>
-          {views.nodeWithRole(each.id, screen.role[shownRole(each, undefined)])}
+          {views.nodeWithRole(each.id, roleWord(text, setup, each, shownRole(each, undefined)))}
         </option>
       ))}
     </select>
