@@ -141,3 +141,16 @@ test('the stage and every other view as pictures of their own, and a film', asyn
   expect((await take(cluster, 'Download MP4')).bytes.toString('latin1', 4, 8)).toBe('ftyp');
   expect(await cluster.frame()).toBe(60);
 });
+
+test('a step of the range can be emptied and typed again', async ({ page }) => {
+  await openExport(page, '#leader-crash?step=60');
+  await chooseExport(page, 'video');
+  const from = dialogs(page).export.getByRole('spinbutton', { name: 'From step' });
+  await from.clear();
+  await expect(from).toHaveValue('');
+  await from.pressSequentially('15');
+  await expect(from).toHaveValue('15');
+  await from.clear();
+  await from.blur();
+  await expect(from).toHaveValue('15');
+});

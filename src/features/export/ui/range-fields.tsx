@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { Field, Row } from '#ui/kit/pages.ts';
@@ -29,7 +30,13 @@ interface StepProps {
   readonly onChange: (frame: FrameNumber) => void;
 }
 
+/** The field may be empty while the user types, and shows its step again when it loses the focus. */
 function Step({ label, value, head, onChange }: StepProps) {
+  const [isEmpty, setEmpty] = useState(false);
+  const change = (typed: number): void => {
+    setEmpty(Number.isNaN(typed));
+    if (!Number.isNaN(typed)) onChange(Math.max(0, Math.min(head, Math.floor(typed))));
+  };
   return (
     <Field label={label} className={styles.step}>
       <input
@@ -37,8 +44,9 @@ function Step({ label, value, head, onChange }: StepProps) {
         inputMode="numeric"
         min={0}
         max={head}
-        value={value}
-        onChange={({ target }) => onChange(Math.max(0, Math.min(head, Math.floor(target.valueAsNumber) || 0)))}
+        value={isEmpty ? '' : `${value}`}
+        onChange={({ target }) => change(target.valueAsNumber)}
+        onBlur={() => setEmpty(false)}
       />
     </Field>
   );
