@@ -9,6 +9,11 @@ import { embedHtml, oembedJson } from './embed-html.ts';
 import { withoutPreview } from './moment.ts';
 import styles from './share.module.css';
 
+/** The code appears at the end of a dialog that may scroll. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
 export function EmbedCode({ link }: { readonly link: string }) {
   const text = useText();
   const { share } = text;
@@ -19,7 +24,7 @@ export function EmbedCode({ link }: { readonly link: string }) {
   if (link === '') return null;
   const code = (oembed ? oembedJson : embedHtml)(withoutPreview(link), share.embedTitle(title));
   return (
-    <div className={styles.embed}>
+    <div ref={reveal} className={styles.embed}>
       <p className={styles.muted}>{share.embedText}</p>
       <textarea
         className={styles.code}
