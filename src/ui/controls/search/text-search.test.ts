@@ -45,6 +45,20 @@ test.each([
   expect(complete(['Persisted state', 'Elections', 'Quorum', 'ReadIndex', '移除节点', '增加节点', '崩溃'], query)).toEqual([item]);
 });
 
+test('a Chinese word of one character is found by its synonym, unless it is part of a longer word', () => {
+  const foundBy = (query) => search(['领导者宕机', '领导者', '配色'], query, '领导者，主；宕机，挂；配色，主题').map(({ item }) => item);
+  expect([foundBy('主挂了'), foundBy('主题')]).toEqual([['领导者宕机', '领导者'], ['配色']]);
+});
+
+test('a written question with exactly the words of the query counts more than longer ones', () => {
+  const items = [
+    ['Why is the log long?', 'When is the log cut?'],
+    ['What is the log for?', 'When is a command executed?'],
+  ];
+  const [first] = new TextSearch(items, (questions) => ({ title: '', keywords: [], questions, sentences: '' })).search('why a log');
+  expect(first.item).toBe(items[1]);
+});
+
 test('adjacent words count more than scattered ones', () => {
   expect(found(['Vote after split', 'After split vote'], 'split vote')[0]).toBe('After split vote');
 });
