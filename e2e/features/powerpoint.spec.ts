@@ -91,6 +91,7 @@ test('a table, a link and the drawing of a proof reach their slides, and a slide
   expect(slides.map(({ text }) => text.includes('A link was left out')).slice(0, 4)).toEqual([false, false, true, false]);
   await expect(page.getByText(/Some links are too long/)).toBeVisible();
   expect(slides[3].descriptions).toEqual(['V took part in both decisions']);
+  expect(slides[3].text.split('\n')[0]).toBe('Proof · Majorities overlap');
   expect(slides[3].text).not.toContain('1. 1.');
 });
 

@@ -24,6 +24,8 @@ export interface SlidePicture {
   /** The address of an image, which may be an SVG. */
   readonly address: string;
   readonly description: string;
+  /** A schematic needs little room, and leaves most of the slide to the text. */
+  readonly isSchematic?: boolean;
 }
 
 export interface Slide {
@@ -54,6 +56,7 @@ export const LAYOUTS = {
   Text: { body: { x: 0.5, y: 1.15, w: 12.3, h: 5.7 } },
   Scene: { body: { x: 0.5, y: 1.05, w: 12.3, h: 1.15 }, picture: { x: 0.5, y: 2.25, w: 12.3, h: 4.65 } },
   'Text and picture': { body: { x: 0.5, y: 1.15, w: 4.9, h: 5.7 }, picture: { x: 5.5, y: 1.15, w: 7.35, h: 5.7 } },
+  'Text and schematic': { body: { x: 0.5, y: 1.15, w: 8, h: 5.7 }, picture: { x: 8.6, y: 1.15, w: 4.25, h: 5.7 } },
 } as const satisfies Record<string, Layout>;
 
 /** Type sizes in points, the preferred one first. */
@@ -80,7 +83,7 @@ export function fitSlide(slide: Slide): readonly FittedSlide[] {
   const titleSize =
     TITLE_SIZES.find((size) => fits([{ text: slide.title }], { ...TITLE_BOX, w: TITLE_BOX.w / BOLD_WIDTH }, size)) ??
     Math.min(...TITLE_SIZES);
-  const layouts = slide.picture === undefined ? (['Text'] as const) : (['Scene', 'Text and picture'] as const);
+  const layouts = layoutsFor(slide.picture);
   for (const layout of layouts) {
     const bodySize = BODY_SIZES.find((size) => fits(slide.blocks, LAYOUTS[layout].body, size));
     if (bodySize !== undefined) return [{ ...slide, layout, titleSize, bodySize }];
@@ -94,6 +97,12 @@ export function fitSlide(slide: Slide): readonly FittedSlide[] {
     else pages.push([block]);
   }
   return pages.map((blocks) => ({ ...slide, blocks, layout, titleSize, bodySize }));
+}
+
+/** The preferred layout comes first. */
+function layoutsFor(picture: SlidePicture | undefined): readonly FittedSlide['layout'][] {
+  if (picture === undefined) return ['Text'];
+  return picture.isSchematic ? ['Text and schematic'] : ['Scene', 'Text and picture'];
 }
 
 /** Halves a block until each piece fits into the box. */

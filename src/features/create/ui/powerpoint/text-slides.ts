@@ -47,13 +47,15 @@ function figureSlides(section: HTMLElement, title: string): readonly Slide[] {
   });
 }
 
-async function proofSlide(proof: HTMLElement, title: string): Promise<Slide> {
+/** A part can have several proofs, so the heading also names the proof. */
+async function proofSlide(proof: HTMLElement, partTitle: string): Promise<Slide> {
+  const title = [partTitle, proof.querySelector('strong')?.textContent.replace(/[.。：]$/, '')].filter(Boolean).join(' · ');
   const drawing = proof.lastElementChild as HTMLElement;
   const wordsIn = (part: Element): string => [...part.querySelectorAll('text')].map(({ textContent }) => textContent).join(' ');
   const logs = [...drawing.querySelectorAll('[data-log]')].map(wordsIn);
   const description = [drawing.querySelector('svg')?.ariaLabel, ...logs].join('; ');
   const address = await imageAddress(inLightTheme(() => elementPicture(drawing, '', undefined)));
-  return { title, blocks: blocksIn(proof, 'figure'), picture: { address, description } };
+  return { title, blocks: blocksIn(proof, 'figure'), picture: { address, description, isSchematic: true } };
 }
 
 /** `omitted` selects the parts of the section that have slides of their own. */

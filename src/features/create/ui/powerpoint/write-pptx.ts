@@ -60,9 +60,11 @@ export async function writePptx(slides: readonly Slide[], options: WriteOptions)
     deck.defineSlideMaster({ title: name, objects: [placeholder('title', TITLE_BOX), placeholder('body', body)] });
   }
   const fitted = slides.flatMap(fitSlide);
+  let png: Png | undefined;
   for (const [position, slide] of fitted.entries()) {
     onProgress(position, fitted.length);
-    const png = slide.picture && (await toPng(slide.picture.address));
+    // A question has the picture of its scene, and continued text has that of its first slide.
+    if (slide.picture?.address !== fitted[position - 1]?.picture?.address) png = slide.picture && (await toPng(slide.picture.address));
     signal.throwIfAborted();
     fill(deck.addSlide({ masterName: slide.layout }), slide, png, options);
   }
