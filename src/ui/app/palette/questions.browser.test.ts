@@ -34,6 +34,8 @@ test.each([
   ['en', 'is 4 servers better than 3', 'Are four nodes safer than three?'],
   ['en', 'how to drop packets', /^Lose or delay|^Drop /],
   ['en', 'is there a chinese version', 'Language: 中文'],
+  ['en', 'star topology', /Hub/],
+  ['en', 'go back to my earlier attempt', /branches/],
   ['en', 'MsgApp', /^MsgApp$/],
   ['en', 'hibernating regions', 'Scenario: Hibernating regions'],
   ['zh', '五个节点最多能坏几个', '课程：多数派'],

@@ -112,7 +112,7 @@ export const QUESTIONS_EN: WrittenQuestions = {
     write: ['put or set a key', 'send a command to the cluster', 'insert some data', 'add an entry to the log myself'],
     crashLeader: ['kill the leader', 'stop or shut down the leader', 'take the leader offline'],
     restart: ['bring a dead node back', 'revive a server', 'turn a node back on'],
-    addNode: ['add a new server to the cluster'],
+    addNode: ['add a new server to the cluster', 'add a fourth or sixth server'],
     newCluster: [
       'change the number of nodes',
       'create my own cluster, with other settings',
@@ -123,6 +123,9 @@ export const QUESTIONS_EN: WrittenQuestions = {
     cut: ['disconnect', 'break the connection'],
     linkFaults: ['simulate packet loss', 'add latency to a link', 'a slow or unreliable network', 'drop packets at random', 'add lag'],
     nodeFaults: ['corrupt a node’s disk', 'simulate a slow or full disk', 'simulate clock skew'],
+    'shape hub': ['star topology', 'hub and spokes'],
+    'shape chain': ['line topology'],
+    'panel time': ['go back to an earlier attempt'],
     'shape bridge': ['partial partition'],
     'panel legend': ['what do the colours, shapes, icons and symbols mean', 'why is a node green, blue, yellow, red or grey'],
     'panel groups': ['which side has a quorum', 'show who can reach a quorum'],
