@@ -4,10 +4,12 @@ import type { NarratedRun } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { STORY_WORDS } from './text/index.ts';
 
-/** Explains PreVote if one of the runs uses it, because the picture then shows pre-candidates. A lesson about etcd's server presupposes it. */
+/** Explains PreVote and CheckQuorum if one of the runs uses them. A lesson about etcd's server presupposes both. */
 export function optionSentences(setups: readonly ClusterSetup[], { language }: Catalogue): readonly string[] {
-  const usesPreVote = setups.some((setup) => setup.preVote && !setup.etcd && followsRaft(setup));
-  return usesPreVote ? [STORY_WORDS[language].preVote] : [];
+  const used = (['preVote', 'checkQuorum'] as const).filter((option) =>
+    setups.some((setup) => setup[option] && !setup.etcd && followsRaft(setup)),
+  );
+  return used.map((option) => STORY_WORDS[language][option]);
 }
 
 /**

@@ -15,6 +15,7 @@ import { sideTitles } from '../../state/side-titles.ts';
 import { narratedRun } from '../../state/step.ts';
 import { optionSentences } from './background.ts';
 import { fitsHeading, setUpScene } from './story-scenes.ts';
+import { STORY_WORDS } from './text/index.ts';
 
 /** The last scene is the harm or the outcomes. The scenes of a preset describe only its first run, so only bookmarks precede it. */
 export async function comparedScenes(session: Session, text: Catalogue): Promise<readonly Bookmark[]> {
@@ -41,10 +42,19 @@ export async function comparedScenes(session: Session, text: Catalogue): Promise
 export function comparedTitle(session: Session, text: Catalogue): string | undefined {
   const { open } = comparisonState.get(session);
   if (open === undefined) return undefined;
-  const labels = sideLabels(open, text);
-  const changedSide = labels.indexOf(text.situation.changed);
-  const ofChange = sideTitles(text, open.versus, open.comparison.sessions)[changedSide]?.split(' · ').at(-1);
-  return open.rule?.[text.language].title ?? ofChange ?? text.compare.slideName(...labels);
+  return open.rule?.[text.language].title ?? changeTitle(open, text) ?? text.compare.slideName(...sideLabels(open, text));
+}
+
+/** Names the changed rule, if only one of the runs has one. */
+function changeTitle(open: OpenComparison, text: Catalogue): string | undefined {
+  const changedSide = sideLabels(open, text).indexOf(text.situation.changed);
+  return sideTitles(text, open.versus, open.comparison.sessions)[changedSide]?.split(' · ').at(-1);
+}
+
+/** Says what the two runs are, which a phone cannot show side by side. */
+function differenceSentence(open: OpenComparison, text: Catalogue): string {
+  const change = changeTitle(open, text);
+  return change === undefined ? text.situation.compared(...sideLabels(open, text)) : STORY_WORDS[text.language].changedRule(change);
 }
 
 /** Where both runs get the same commands, the set-up is that of the first open question. Otherwise it stands where their commands part. */
@@ -62,10 +72,9 @@ function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): r
   const holds = (sentence: string): boolean => inSecond.includes(sentence);
   const { whichDiffers: question, twoRuns: fallback } = text.situation;
   const { title } = session.store.getState();
-  const options = optionSentences([session.setup(), second.setup()], text);
+  const options = [...optionSentences([session.setup(), second.setup()], text), differenceSentence(open, text)];
   if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, options, holds }, text), frame }];
-  const difference = text.situation.compared(...sideLabels(open, text));
-  const note = text.screen.sentences([...stateSentences(run, frame, text).filter(holds), difference, ...options]);
+  const note = text.screen.sentences([...stateSentences(run, frame, text).filter(holds), ...options]);
   return [{ frame, ...withinLimits({ name: title || fallback, note }, question) }];
 }
 
