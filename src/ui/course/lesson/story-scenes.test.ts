@@ -57,6 +57,17 @@ test('cuts before the nodes start share one set-up, and no slide counts an empty
   expect(steps.map(({ name, note }) => name + note).join()).not.toMatch(/majority is 0|No election can succeed/);
 });
 
+test('a full set-up leaves out an explanation, rather than cutting the sentence that introduces both runs', async () => {
+  const link = await linkOf(
+    'voters: 5\n  preVote: on\n  checkQuorum: on',
+    ...['when leader: wait', 'wait 100ms', 'cut 1 <-> 4', 'cut 3 <-> 4', 'cut 2 -> 5', 'pause 1', 'crash leader', 'wait 2000ms'],
+  );
+  const { steps } = await runOf(`${link}&versus=brokenRules+M35&title=Mine`);
+  expect(steps[0].note).toMatch(/lost its quorum\. Will the two runs end differently\?$/);
+  expect(steps[0].note).toContain('With CheckQuorum');
+  expect(steps[0].note).not.toContain('With PreVote');
+});
+
 test('ten routine writes get three slides', async () => {
   const { session } = await openTestSession({ fragment: '#calm-election?step=60' });
   await session.openScenario({ ...session.scenario(), name: 'Mine' }, 60);

@@ -1,6 +1,6 @@
 /** Tells the rows of a run as a short story: set-up, first consequence and outcome. */
 import { capitalized } from '#common';
-import { BOOKMARK_LENGTH, type Bookmark } from '#scenario';
+import { BOOKMARK_LENGTH, type Bookmark, NOTE_LENGTH } from '#scenario';
 import { commandSentences, consequenceText, type NarratedRun, type RowStory, stateSentences } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
@@ -18,7 +18,7 @@ interface Opening {
   readonly question: string;
   /** The heading if neither the title nor a command fits. */
   readonly fallback: string;
-  /** The sentences about the cluster's options, which follow those about its state. */
+  /** The sentences about the cluster's options, which follow those about its state. Where the note is full, the first ones are left out. */
   readonly options: readonly string[];
   /** Selects the sentences about the state that may be said. */
   readonly holds?: (sentence: string) => boolean;
@@ -54,11 +54,13 @@ export function setUpScene(run: NarratedRun, { setUp, end, given }: RowStory, op
   const takesCommand = opening.title === '' && fitsHeading(first);
   const name = takesCommand ? first : opening.title || opening.fallback;
   const parts = takesCommand ? [...others, ...state] : [...state, ...told];
+  const notes = opening.options.map((_, first) => text.screen.sentences([...parts, ...opening.options.slice(first)]));
+  const note = notes.find(({ length }) => length + opening.question.length < NOTE_LENGTH) ?? text.screen.sentences(parts);
   // Otherwise the stage would mark only what the last command did.
   const points = [...new Set(given.flatMap(({ command }) => ('node' in command ? command.node : [])))];
   return {
     frame,
-    ...withinLimits({ name, note: text.screen.sentences([...parts, ...opening.options]) }, opening.question),
+    ...withinLimits({ name, note }, opening.question),
     ...(given.length > 1 && points.length > 0 && { points }),
   };
 }
