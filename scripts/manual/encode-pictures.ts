@@ -15,9 +15,12 @@ function pixelsOf(png: Uint8Array): { readonly width: number; readonly height: n
   return { width, height, rgba };
 }
 
+/** More colours make the files larger without a visible gain, and the package holds each picture twice. */
+const PNG_COLOURS = 128;
+
 export function palettePng(png: Uint8Array): Uint8Array {
   const { width, height, rgba } = pixelsOf(png);
-  const palette = quantize(rgba, 256);
+  const palette = quantize(rgba, PNG_COLOURS);
   return encode({ width, height, channels: 1, palette, data: applyPalette(rgba, palette) }, { zlib: { level: 9 } });
 }
 

@@ -72,7 +72,7 @@ async function answerQuestion(page: Page): Promise<void> {
 
 /** One example for each group of marks in docs/screen.md. */
 const MARKS = {
-  nodes: ['#calm-election?step=16', 'ring'],
+  nodes: ['#calm-election?step=16', 'board'],
   partition: ['#minority-partition?step=103', 'board'],
   messages: ['#log-replication?step=56', 'ring'],
   entries: ['#paper-figure-8?step=37', 'logs'],
