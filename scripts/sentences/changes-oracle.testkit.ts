@@ -64,7 +64,10 @@ export function lagsOf(run, id, least) {
   return lags;
 }
 
-/** Returns `{ node, step, indexes }` for each time that a running node lost entries. A snapshot keeps only the committed ones. */
+/**
+ * Returns `{ node, step, indexes, isReplaced }` for each time that a running node lost entries. A snapshot keeps only the committed ones.
+ * Under a changed rule, a node can also delete entries without putting others in their place.
+ */
 export function overwritesOf(run) {
   return inRange(run).flatMap(({ number: step, nodes }) =>
     nodes.flatMap((after) => {
@@ -74,7 +77,8 @@ export function overwritesOf(run) {
       const isGone = ({ index, term }) =>
         (index <= after.log.snapshot.index ? (committedTerm(index) ?? term) : termIn(after, index)) !== term;
       const indexes = entriesOf(before.log).flatMap((entry) => (isGone(entry) ? entry.index : []));
-      return indexes.length === 0 ? [] : { node: after.id, step, indexes };
+      const isReplaced = indexes[0] <= after.log.snapshot.index || termIn(after, indexes[0]) !== undefined;
+      return indexes.length === 0 ? [] : { node: after.id, step, indexes, isReplaced };
     }),
   );
 }

@@ -125,6 +125,10 @@ const ELECTIONS = [
 const REQUESTS = [
   [`a client sends (\\S+) to ${NODE}`, ({ command }, write, id) => command.node === +id && nameOf(command.op) === write],
   [`a client asks ${NODE} to read (\\S+)`, (at, id, key) => at.command.node === +id && at.hasCall(key, 'pending')],
+  [
+    'clients send several writes at once',
+    ({ past, frame }) => past.filter(({ event, time }) => event.command?.type === 'request' && time === frame.time).length >= 2,
+  ],
   ['clients keep writing', ({ past }) => past.filter(({ event }) => event.command?.type === 'request').length >= 3],
   [
     `${NODE} serves the read: (.*)`,

@@ -15,8 +15,11 @@ const predecessorOf = (run, id) => run.leaders.findLast(({ term }) => term < lat
 const ENDS = [
   [/^crashed$/, ({ after }) => after.health === 'down'],
   [/^stopped itself$/, ({ after }) => after.health === 'stopped'],
-  [/^stepped down for term (\d+)$/, ({ after }, term) => after.term === +term],
-  [/^deposed by node (\d+)’s term (\d+)$/, ({ after, frame }, id, term) => after.term === +term && frame.event.flight.message.from === +id],
+  [/^stepped down when it learned of term (\d+)$/, ({ after }, term) => after.term === +term],
+  [
+    /^stepped down when it learned of term (\d+) from node (\d+)$/,
+    ({ after, frame }, term, id) => after.term === +term && frame.event.flight.message.from === +id,
+  ],
   [
     /^transferred$/,
     ({ run, after }) =>

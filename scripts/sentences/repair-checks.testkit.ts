@@ -27,7 +27,7 @@ function beginsProbe(run, leader, id) {
 /** Returns the node of each rejection of AppendEntries for a log that does not match. */
 const rejecters = (run) => run.factsOf('AppendRejected').flatMap(({ step, node }) => (step > run.from ? node : []));
 
-const overwriters = (run) => overwritesOf(run).map(({ node }) => node);
+const overwriters = (run) => overwritesOf(run).flatMap(({ node, isReplaced }) => (isReplaced ? node : []));
 
 function hasRejected(run, ids, times) {
   const count = { once: 1, twice: 2 }[times] ?? Number.parseInt(times, 10);
