@@ -1,7 +1,6 @@
 /** Generated runs of every kind give a lesson that plays, and that has the run's frames at all its scenes. */
-import '#testkit/ui/state/without-browser';
 import '#testkit/page-features';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Random } from '#raft';
 import { changesFor } from '#scenario';
 import { sampleSize } from '#testkit/sample';
@@ -11,6 +10,8 @@ import { openCompared, scenarioOf } from '../../compare/comparison.testkit.ts';
 import { expectOutcomeOf, played } from './lesson-of-link.testkit.ts';
 import { lessonOfLink } from './lesson-of-link.ts';
 import { isPrediction } from './lesson-scene.ts';
+
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
 const ZH = await fetchChinese();
 const RUNS_PER_KIND = sampleSize(20, 3);

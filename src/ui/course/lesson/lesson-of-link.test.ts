@@ -1,7 +1,6 @@
-import '#testkit/ui/state/without-browser';
 import '#testkit/page-features';
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { BOOKMARKS_KEPT, COURSE, encodeLessonLink, encodeLink, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openTestSession } from '#testkit/session/session';
@@ -9,6 +8,8 @@ import { EN } from '#view/text';
 import { openCompared } from '../../compare/comparison.testkit.ts';
 import { expectOutcomeOf, LINKS, played } from './lesson-of-link.testkit.ts';
 import { lessonOfLink } from './lesson-of-link.ts';
+
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
 const KEPT_SLIDES = JSON.parse(readFileSync('scripts/released/golden/kept-slides-1.10.0.json', 'utf8'));
 

@@ -1,5 +1,4 @@
 /** One key leads from a slide to the next, whatever is violated on the way. */
-import '#testkit/ui/state/without-browser';
 import '#testkit/page-features';
 import { afterEach, expect, test, vi } from 'vitest';
 import { EN } from '#view/text';
@@ -10,6 +9,8 @@ import { played } from './lesson-of-link.testkit.ts';
 import { lessonOfLink } from './lesson-of-link.ts';
 import { NETWORKS } from './networks.testkit.ts';
 import { playTo } from './play-to.ts';
+
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
 afterEach(() => vi.unstubAllGlobals());
 

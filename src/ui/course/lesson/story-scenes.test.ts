@@ -1,7 +1,6 @@
 /** A user's run becomes a short story. The transcript holds its words in both languages. */
-import '#testkit/ui/state/without-browser';
 import '#testkit/page-features';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { encodeLink, readScenarioFile, runScenarioFile } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openTestSession } from '#testkit/session/session';
@@ -11,6 +10,8 @@ import { lessonOfLink } from './lesson-of-link.ts';
 import { isPrediction } from './lesson-scene.ts';
 import { NETWORKS } from './networks.testkit.ts';
 import { lastPlayedStep } from './play-to.ts';
+
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
 const ZH = await fetchChinese();
 

@@ -1,6 +1,5 @@
-import '#testkit/ui/state/without-browser';
 import '#testkit/page-features';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { openTestSession } from '#testkit/session/session';
 import { NETWORKS } from '#testkit/ui/course/lesson/networks';
 import { replay } from '../../actions/time/scenes.ts';
@@ -8,6 +7,8 @@ import { followOwnScenes } from '../../state/own-scenes.ts';
 import { loadPresetScenes } from '../../state/preset-scenes.ts';
 import { publishScenes, stageScenesOf } from '../../state/publish-scenes.ts';
 import { highestTerm, skipInReplays, skipState } from './skip.ts';
+
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
 /** Replays 23 terms, for at most 80 seconds. */
 async function replayed(prepare = () => {}) {

@@ -1,11 +1,12 @@
-import '#testkit/ui/state/without-browser';
 import '#testkit/page-features';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { COURSE, RULE_CATALOGUE, ruleAddress } from '#scenario';
 import { EN } from '#view/text';
 import { CREATE_EN } from '../../text/en.ts';
 import { packLecture } from './lecture.ts';
 import { partsOfLink } from './parts-of-link.ts';
+
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
 const PAGE = 'https://example.org/flotilla/';
 const partsOf = async (link) => (await partsOfLink(PAGE + link, { ...EN, create: CREATE_EN })).parts;
