@@ -193,7 +193,7 @@ test('every shape is in the Partition menu, and the sentence says what comes of 
     ['Leader can send but not receive', new RegExp(`Node ${leader} can send but not receive`), /Only nodes/],
     [
       'Bridge: one node on both sides',
-      /Network partition: \{\d, \d, \d\} and \{\d, \d, \d\}/,
+      /Only the links \d ⇄ \d, \d ⇄ \d, \d ⇄ \d and \d ⇄ \d are cut/,
       /The cluster is still connected; every node/,
     ],
     ['Hub: only one node reaches the others', /Only node \d reaches the others/, /only node \d can reach a majority/],
