@@ -254,7 +254,7 @@ test('long logs are drawn once for their export, and their PNG is refused before
   await page.setViewportSize({ width: 1366, height: 641 });
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await letFall(page, 'steady.raft', 'scenario: Steady\ncluster:\n  voters: 3\nsteps:\n  when agreed: write-every 10ms\n  wait 8s\n');
+  await letFall(page, 'steady.raft', 'scenario: Steady\ncluster:\n  voters: 3\nsteps:\n  when agreed: write-every 10ms\n  wait 10500ms\n');
   await expect(scenarioNamed(page, 'Steady')).toBeVisible();
   await cluster.settled();
   await page.keyboard.press('End');
