@@ -4,7 +4,7 @@
  */
 import type { ConfState, MessageType, NodeId } from '#raft';
 import type { ClusterSetup, Frame, LinkView, NodeView } from '#sim';
-import { Channels, hasMajority, isHealthy, isRunning, isStalled, nodeOf } from '#sim';
+import { Channels, hasMajority, isHealthy, isMajorityFor, isRunning, isStalled, nodeOf, Reach } from '#sim';
 import { isVoter } from './reach.ts';
 
 const REPLICATION: readonly MessageType[] = ['MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp', 'MsgSnap'];
@@ -89,7 +89,7 @@ function connectedNodes(frame: Frame, channels: Channels): readonly (readonly No
 
 type Relation = (node: NodeView, voter: NodeView) => boolean;
 
-function reachesMajority({ nodes }: Frame, node: NodeView, related: Relation): boolean {
+function isRelatedToMajority({ nodes }: Frame, node: NodeView, related: Relation): boolean {
   const counts = (id: NodeId): boolean => {
     const voter = nodeOf(nodes, id);
     return isRunning(voter) && related(node, voter);
@@ -103,7 +103,7 @@ function coreOf(frame: Frame, nodes: readonly NodeView[], related: Relation): Re
   const isInside: Relation = (node, voter) => core.has(voter.id) && related(node, voter);
   for (let size = 0; size !== core.size;) {
     size = core.size;
-    for (const node of nodes) if (core.has(node.id) && !reachesMajority(frame, node, isInside)) core.delete(node.id);
+    for (const node of nodes) if (core.has(node.id) && !isRelatedToMajority(frame, node, isInside)) core.delete(node.id);
   }
   return core;
 }
@@ -124,16 +124,20 @@ function sharedConf(nodes: readonly NodeView[]): Pick<Component, 'conf' | 'hasOn
 function analyse(frame: Frame, setup: ClusterSetup, channels: Channels, nodes: readonly NodeView[]): Component {
   const voters = nodes.filter(({ id, conf }) => isVoter(conf, id));
   const withMajority = (among: readonly NodeView[], related: Relation): ReadonlySet<NodeId> =>
-    new Set(among.filter((node) => reachesMajority(frame, node, related)).map(({ id }) => id));
-  const mayReplicate = withMajority(nodes, (a, b) => channels.mayExchange(a, b, 'MsgApp', 'MsgAppResp'));
-  const mayWin = withMajority(voters, (a, b) => channels.exchangesVotes(a, b));
+    new Set(among.filter((node) => isRelatedToMajority(frame, node, related)).map(({ id }) => id));
+  const reach = new Reach(frame, setup);
+  const linked = nodes.filter((node) => node.conf.voters.length > 0 && isMajorityFor(node, reach.linkedTo(node)));
+  const mayReplicate = new Set(linked.map(({ id }) => id));
+  const mayWin = new Set(voters.filter((node) => reach.canGetVotes(node)).map(({ id }) => id));
   const replicates = withMajority(voters.filter(isHealthy), (a, b) => isHealthy(b) && channels.isDependable(a, b, REPLICATION));
 
   // A leader that cannot commit may still keep its followers from starting an election.
   const mayHearMajority: Relation = (a, b) => channels.carries(b, a, 'MsgHeartbeatResp') || channels.carries(b, a, 'MsgAppResp') || a === b;
   const stuck = nodes.filter((node) => {
     if (replicates.has(node.id)) return false;
-    return mayWin.has(node.id) || (node.state === 'StateLeader' && (!setup.checkQuorum || reachesMajority(frame, node, mayHearMajority)));
+    return (
+      mayWin.has(node.id) || (node.state === 'StateLeader' && (!setup.checkQuorum || isRelatedToMajority(frame, node, mayHearMajority)))
+    );
   });
   const mayFollow = (node: NodeView, leader: NodeView): boolean =>
     (mayWin.has(leader.id) || node.term <= leader.term) &&

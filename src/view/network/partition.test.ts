@@ -74,7 +74,7 @@ test('a chain of open links is one group, but it can commit only if one of it re
   expect(partitionGroups(world.head).map(({ nodes, canCommit }) => ({ nodes, canCommit }))).toEqual([
     { nodes: [1, 2, 3, 4, 5], canCommit: true },
   ]);
-  expect(reachOf(world.head).map((reach) => reach.canLead)).toEqual([false, true, true, true, false]);
+  expect(reachOf(world.head, world.setup).map((reach) => reach.canLead)).toEqual([false, true, true, true, false]);
   world.act({ type: 'pause', node: 3 });
   expect(partitionGroups(world.head).map((group) => group.canCommit)).toEqual([false]);
 });

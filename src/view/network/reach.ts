@@ -1,7 +1,7 @@
 /** Which nodes can exchange messages, and which of them reach a quorum. This describes the present; forecast.ts says what follows. */
 import type { ConfState, NodeId } from '#raft';
-import type { Frame, LinkView, NodeView } from '#sim';
-import { decides, halvesOf, isRunning, linkBetween, mayPassVotes, nodeOf } from '#sim';
+import type { ClusterSetup, Frame, LinkView, NodeView } from '#sim';
+import { decides, halvesOf, isRunning, linkBetween, Reach } from '#sim';
 
 /** Voters that count, of all, in a configuration; `outgoing` while two configurations decide together. */
 export interface Quorum {
@@ -17,7 +17,7 @@ interface Count {
 }
 
 /** What one node can do by itself. */
-export interface Reach {
+export interface NodeReach {
   readonly node: NodeId;
   /** Running voters that its vote requests reach, and whose votes reach it, itself among them. */
   readonly quorum: Quorum;
@@ -49,13 +49,14 @@ export function quorumOf(conf: ConfState, counts: (id: NodeId) => boolean): Quor
 }
 
 /** Every node's reach, ascending by id. */
-export function reachOf(frame: Frame): readonly Reach[] {
+export function reachOf(frame: Frame, setup: ClusterSetup): readonly NodeReach[] {
   if (frame.nodes.length === 0) return [];
   const conf = configurationOf(frame);
-  const { nodes } = frame;
-  return nodes.map((view) => {
+  const reach = new Reach(frame, setup);
+  return frame.nodes.map((view) => {
     const node = view.id;
-    const quorum = quorumOf(conf, (id) => isRunning(nodeOf(nodes, id)) && mayPassVotes(frame, node, id));
+    const voters = new Set(reach.votersOf(view, true).map(({ id }) => id));
+    const quorum = quorumOf(conf, (id) => voters.has(id));
     return { node, quorum, canLead: isVoter(conf, node) && isRunning(view) && quorum.reached };
   });
 }

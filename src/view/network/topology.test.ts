@@ -130,7 +130,7 @@ describe.each(['bridge', 'ring'] as const)('%s', (name) => {
 test('heal: everybody hears everybody, and a proposal reaches all', () => {
   const { world, applied, elected } = outcome('heal', {});
   expect({ applied, elected }).toEqual({ applied: [1, 2, 3, 4, 5], elected: 0 });
-  expect(reachOf(world.head).map((reach) => reach.quorum.incoming)).toEqual(Array(5).fill({ voters: 5, of: 5 }));
+  expect(reachOf(world.head, world.setup).map((reach) => reach.quorum.incoming)).toEqual(Array(5).fill({ voters: 5, of: 5 }));
 });
 
 test.each([
@@ -143,7 +143,7 @@ test.each([
 ] as const)('%s: how many voters each node hears both ways', (name, expected) => {
   const { world } = settledRun({ voters: 5 }, 3);
   world.act(topologyCommand(name, world.head) ?? { type: 'heal-all' });
-  const reach = reachOf(world.head);
+  const reach = reachOf(world.head, world.setup);
   expect(reach.map((each) => each.quorum.incoming.voters).sort()).toEqual(expected);
   expect(reach.every((each) => each.canLead === each.quorum.incoming.voters >= 3)).toBe(true);
 });
@@ -181,7 +181,7 @@ test('the narration of a topology names the nodes that reach a majority', () => 
 test('hub: the follower at the hub takes over, because only it reaches a majority', () => {
   const { world, old, leader, applied } = outcome('hub', CAREFUL);
   expect(shapeText(EN, world.head)).toBe(`Only node ${(old % 5) + 1} reaches the others`);
-  expect(reachOf(world.head).flatMap(({ node, canLead }) => (canLead ? node : []))).toEqual([leader]);
+  expect(reachOf(world.head, world.setup).flatMap(({ node, canLead }) => (canLead ? node : []))).toEqual([leader]);
   expect(applied).toHaveLength(5);
 });
 

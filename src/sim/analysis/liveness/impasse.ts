@@ -4,13 +4,15 @@
  * It assumes that nobody wins, and finds the nodes that then keep hearing a leader. If no other node can get the votes of a majority,
  * nothing can be the first event to break the assumption. Whatever is in doubt counts in favour of progress.
  */
+
 import type { Message, MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '../../frame.ts';
 import { lastIdOf, termAt } from '../../log-view.ts';
 import { tickOf } from '../../loop/machine.ts';
 import { type ClusterSetup, ignoresRivals } from '../../setup.ts';
 import { Channels, isHealthy, isRunning } from './channels.ts';
-import { acceptsLog, answersOldLeaders, idsOf, isMajorityFor, mayAcknowledge, mayFinishElection, predictableVoters } from './voters.ts';
+import { Reach } from './reach.ts';
+import { acceptsLog, answersOldLeaders, idsOf, isMajorityFor, mayFinishElection, predictableVoters } from './voters.ts';
 
 /** A voter that can exchange votes with a majority, and what keeps it from winning. */
 export interface Hub {
@@ -34,6 +36,7 @@ interface Scope {
   readonly frame: Frame;
   readonly setup: ClusterSetup;
   readonly channels: Channels;
+  readonly reach: Reach;
   readonly voters: readonly NodeView[];
   readonly leaders: readonly NodeView[];
   readonly flying: readonly Message[];
@@ -59,18 +62,18 @@ function proveImpasse(frame: Frame, setup: ClusterSetup): Impasse | undefined {
   const channels = new Channels(frame, setup);
   const running = frame.nodes.filter(isRunning);
   const leaders = running.filter(({ state }) => state === 'StateLeader');
-  const acknowledgers = (leader: NodeView): readonly NodeView[] => running.filter((node) => mayAcknowledge(frame, channels, leader, node));
-  if (leaders.some((leader) => isMajorityFor(leader, acknowledgers(leader)))) return undefined;
+  const reach = new Reach(frame, setup);
+  if (leaders.some((leader) => reach.canGetAcknowledgements(leader))) return undefined;
   const voters = predictableVoters(frame, setup);
   if (voters === undefined) return undefined;
   const flying = frame.flights.filter(({ status }) => status === 'flying').map(({ message }) => message);
   const receivers = new Set(
     flying.filter(({ type, entries }) => type === 'MsgSnap' || (type === 'MsgApp' && entries.length > 0)).map(({ to }) => to),
   );
-  const scope = { frame, setup, channels, voters, leaders, flying, receivers };
+  const scope = { frame, setup, channels, reach, voters, leaders, flying, receivers };
   const loyalties = loyaltiesOf(scope);
   const hubs: Hub[] = [];
-  for (const node of voters.filter((each) => isMajorityFor(each, reached(scope, each)))) {
+  for (const node of voters.filter((each) => reach.canGetVotes(each))) {
     const hub = hubOf(scope, loyalties, node);
     if (hub === undefined) return undefined;
     hubs.push(hub);
@@ -78,15 +81,11 @@ function proveImpasse(frame: Frame, setup: ClusterSetup): Impasse | undefined {
   return voters.some((node) => mayFinishElection(frame, channels, node)) ? undefined : { leaders: idsOf(leaders), hubs };
 }
 
-function reached({ channels, voters }: Scope, node: NodeView): readonly NodeView[] {
-  return voters.filter((voter) => channels.exchangesVotes(node, voter));
-}
-
 /** Returns undefined if the node may win. */
 function hubOf(scope: Scope, loyalties: Loyalties, node: NodeView): Hub | undefined {
   const leader = loyalties.get(node);
   if (leader !== undefined) return { node: node.id, obstacle: leader === node ? 'leads' : 'follows', voters: [], leaders: [leader.id] };
-  const voters = reached(scope, node);
+  const voters = scope.reach.votersOf(node).filter((voter) => scope.voters.includes(voter));
   const willing = voters.filter((voter) => mayAcceptLog(scope, voter, node));
   if (!isMajorityFor(node, willing))
     return { node: node.id, obstacle: 'log', voters: idsOf(voters.filter((voter) => !willing.includes(voter))), leaders: [] };

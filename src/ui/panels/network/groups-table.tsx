@@ -6,7 +6,7 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import type { Reach } from '#view/network';
+import type { NodeReach } from '#view/network';
 import { groupColumns, groupsFrom, groupsOf, placesOf, reachOf } from '#view/network';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
@@ -25,7 +25,7 @@ export function GroupsTable({ frame }: { readonly frame: Frame }) {
   const places = draft?.of === key ? draft.places : placesOf(now);
   const changed = JSON.stringify(groupsFrom(places)) !== key;
   const columns = groupColumns(places);
-  const reach = reachOf(frame);
+  const reach = reachOf(frame, session.setup());
   const move = (node: NodeId, to: number) => setDraft({ of: key, places: places.map((place, i) => (i === node - 1 ? to : place)) });
   const apply = () => {
     if (!changed) return;
@@ -101,7 +101,7 @@ function GroupHeads({ columns }: { readonly columns: number }) {
 }
 
 interface GroupRowProps {
-  readonly reach: Reach;
+  readonly reach: NodeReach;
   readonly place: number;
   readonly columns: number;
   readonly tabStop: boolean;

@@ -1,9 +1,8 @@
 /** The reasons of scenes whose subject is a read. */
-import { type Frame, isMajorityFor, isRunning, type NodeView, waitsForSnapshot } from '#sim';
+import { type Frame, isRunning, type NodeView, Reach, waitsForSnapshot } from '#sim';
 import { onOneLine } from '../../../log/cell-text.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
 import { summarize } from '../../../summary/summary.ts';
-import { clusterOf } from '../../outcome/leaders.ts';
 import { requestName } from '../../outcome/request-text.ts';
 import { absentVoters } from './absent-voters.ts';
 import { replacedLeader } from './leaders.ts';
@@ -59,9 +58,7 @@ function leaderWithoutConfirmation(scope: SceneScope, fate: RequestFate): NodeVi
   const { run, frame } = scope;
   const leader = holderOf(frame, callOf(scope, fate));
   if (!isRunning(leader) || leader.state !== 'StateLeader') return undefined;
-  // A follower that waits for a snapshot acknowledges no entry, but it still confirms reads.
-  const confirmers = clusterOf(frame, run.setup(), leader).connected.filter(({ term }) => term <= leader.term);
-  return isMajorityFor(leader, confirmers) ? undefined : leader;
+  return new Reach(frame, run.setup()).canGetConfirmations(leader) ? undefined : leader;
 }
 
 function holderOf({ nodes }: Frame, call: number | undefined): NodeView | undefined {
