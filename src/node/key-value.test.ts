@@ -47,10 +47,18 @@ test('a request that comes late takes effect, unless it is too old to tell wheth
   kv.apply(put(40, 'x', '40'), 1);
   expect(kv.apply(put(9, 'y', '9'), 2)).toMatchObject({ repeated: false });
   expect(kv.apply(put(9, 'y', '9'), 2)).toMatchObject({ repeated: true });
-  expect(kv.apply(put(8, 'z', '8'), 3)).toBeUndefined();
+  expect(kv.apply(put(8, 'z', '8'), 3)).toMatchObject({ call: 8, result: undefined });
   expect([kv.get('y'), kv.get('z')]).toEqual(['9', null]);
   kv.apply(put(41, 'x', '41'), 4);
-  expect(kv.apply(put(9, 'y', '9'), 5)).toBeUndefined();
+  expect(kv.apply(put(9, 'y', '9'), 5)).toMatchObject({ call: 9, result: undefined });
+});
+
+test('raftexample applies every entry, be it a duplicate or very late', () => {
+  const kv = new KeyValue(undefined, { raftexample: true });
+  for (const [index, seq] of [1, 40, 40, 1].entries()) {
+    expect(kv.apply(put(seq, 'x', `${seq}`), index + 1)).toMatchObject({ repeated: false, result: { index: index + 1 } });
+  }
+  expect(kv.get('x')).toBe('1');
 });
 
 test('clients do not share sequence numbers', () => {
@@ -105,7 +113,7 @@ const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(valu
 test('a request with a number from another world takes effect at once, or not at all', () => {
   const kv = new KeyValue();
   expect(kv.apply(bytesOf([1, Number.MAX_SAFE_INTEGER, 1, 'put', 'far', '1']), 1)).toMatchObject({ repeated: false });
-  expect(kv.apply(bytesOf([1, 3, 1, 'put', 'late', '1']), 2)).toBeUndefined();
+  expect(kv.apply(bytesOf([1, 3, 1, 'put', 'late', '1']), 2)).toMatchObject({ result: undefined });
   for (const seq of [-1, 1.5, 1e300, '1', null]) expect(kv.apply(bytesOf([1, seq, 1, 'put', 'odd', '1']), 3)).toBeUndefined();
   expect(kv.get('odd')).toBeNull();
 });

@@ -5,9 +5,10 @@
  */
 import type { NodeOutput } from '#node';
 import type { NodeId } from '#raft';
-import type { Frame } from '../frame.ts';
+import type { Frame, Violation } from '../frame.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import { changeFrame, toFrame } from '../network/flight-list.ts';
+import { hasSessions } from '../setup.ts';
 import type { SimEvent } from '../world-types.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { hashFrame } from './frame-hash.ts';
@@ -78,5 +79,10 @@ function violationsWith(cluster: ClusterState, findings: readonly Finding[] | un
   // A leader can trust its lease for up to two election timeouts, but the others wait for only one, so a read can be stale (thesis 6.4.1).
   const usesLeases = cluster.setup.leaseReads && cluster.setup.checkQuorum;
   const isExpected = ({ property }: Finding): boolean => isBeyondModel || (usesLeases && property === 'fresh-reads');
-  return [...violations, ...findings.map((finding) => ({ ...finding, frame: cluster.nextFrameNumber, expected: isExpected(finding) }))];
+  const violationOf = (finding: Finding): Violation => {
+    const found = { ...finding, frame: cluster.nextFrameNumber };
+    if (finding.property === 'exactly-once' && !hasSessions(cluster.setup)) return { ...found, expected: true, lacksSessions: true };
+    return { ...found, expected: isExpected(finding) };
+  };
+  return [...violations, ...findings.map(violationOf)];
 }

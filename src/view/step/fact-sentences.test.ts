@@ -8,7 +8,7 @@ import { FACTS_EN } from '../text/en/facts.ts';
 import { EN } from '../text/en.ts';
 import { factSentences } from './fact-sentences.ts';
 
-const ELSEWHERE = ['Applied', 'Recovered', 'RequestRepeated', 'Stopped'];
+const ELSEWHERE = ['Applied', 'Recovered', 'RequestRepeated', 'RequestTooOld', 'Stopped'];
 
 /** The `type` literals of a source file from a line on: what a core or a machine can notice. */
 function kindsIn(file: string, from: string, to?: string): readonly string[] {

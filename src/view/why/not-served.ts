@@ -4,6 +4,7 @@ import type { ClientCall, Frame } from '#sim';
 import { nodeOf } from '#sim';
 import { opText, resultText } from '../log/request-text.ts';
 import { dropReason } from '../step/commands.ts';
+import { factSentences } from '../step/fact-sentences.ts';
 import { askedAt, handlerIn } from './not-calls.ts';
 import type { Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { isPaper, lookBack } from './not-checks.ts';
@@ -33,6 +34,10 @@ function latestAttempt(title: string, call: ClientCall, context: WhyNotContext):
   const asked = askedAt(call, context);
   const produced = call.status === 'unknown' ? lookBack(context, (each) => producesResult(each, call, asked), asked.number) : undefined;
   if (produced !== undefined) return { title, reason: 'too-late', answer: served.tooLate(call.node, produced.number), checkGroups: [] };
+  const skipIn = ({ facts }: Frame): Frame['facts'] => facts.filter((fact) => fact.type === 'RequestTooOld' && fact.call === call.call);
+  const skipped = lookBack(context, (each) => skipIn(each).length > 0, asked.number);
+  if (skipped !== undefined)
+    return { title, reason: 'ignored', answer: text.screen.sentences(factSentences(text, skipIn(skipped))), checkGroups: [] };
   // The paper's algorithm also puts reads into the log.
   if (call.op.type === 'get' && !isPaper(context)) return whyNotRead(title, call, asked, context);
   if (!asked.facts.some(({ type }) => type === 'RequestDropped')) return whyNotWritten(title, call, asked, context);

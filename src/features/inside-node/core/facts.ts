@@ -8,7 +8,7 @@ export const TERMINAL: readonly AnyFact['type'][] = ['JobStarted', 'Printed', 'J
 export const SNAPSHOT_FACTS: readonly (AnyFact['type'] | undefined)[] = ['SnapshotTaken', 'SplitOff'];
 
 /** The facts that report an applied entry. */
-const APPLYING: readonly AnyFact['type'][] = ['Applied', 'RequestRepeated', 'ConfApplied', 'ConfCancelled'];
+const APPLYING: readonly AnyFact['type'][] = ['Applied', 'RequestRepeated', 'RequestTooOld', 'ConfApplied', 'ConfCancelled'];
 /** The facts that the code around the core reports. Each of them ends a sequence of the core's facts. */
 export const NON_CORE_FACTS: readonly AnyFact['type'][] = [
   ...APPLYING,

@@ -5,7 +5,7 @@ import type { AnyFact, FactOf } from '../../frame/fact-types.ts';
 import type { MessageNamer } from '../message-names.ts';
 
 /** These are told with sentences of the catalogue; see narrate/facts.ts. */
-type ToldElsewhere = 'Recovered' | 'Stopped' | 'Applied' | 'RequestRepeated';
+type ToldElsewhere = 'Recovered' | 'Stopped' | 'Applied' | 'RequestRepeated' | 'RequestTooOld';
 type FactSentences = { readonly [T in Exclude<AnyFact['type'], ToldElsewhere>]: (fact: FactOf<T>, nameOf: MessageNamer) => string };
 
 const place = ({ term, index }: EntryId): string => (index === 0 ? 'the start of the log' : `entry ${index} of term ${term}`);

@@ -215,6 +215,7 @@ const EXPECTED_EN = {
   },
   lease: () =>
     'Expected with etcd’s lease reads: a leader checks its quorum only periodically, so it can serve reads for two election timeouts on its own clock, while the others may vote after one.',
+  noSessions: (program: string) => `Expected: ${program} has no client sessions, so it executes a request as often as it is in the log.`,
   clock: (node: NodeId) => `In addition, ${ref.node(node)}’s clock drifts.`,
   sentence: (causes: readonly string[]) => `Expected: ${causes.join(', and ')}. This is outside Raft’s fault model.`,
 };
@@ -283,6 +284,8 @@ const SESSION_EN = {
   applied: (index: Index, what: string) => `${ref.Entry(index)} takes effect: ${what}.`,
   repeated: (index: Index, first: Index, what: string) =>
     `${ref.Entry(index)} is a retry of a request${first === 0 ? '' : ` that took effect at ${ref.entry(first)}`} (${what}): the stored response is returned, and the request is not executed again.`,
+  tooOld: (index: Index, what: string, remembered: number) =>
+    `${ref.Entry(index)} (${what}) is too old to be applied. A session remembers only its client’s last ${remembered} requests, so it cannot tell whether this one is a duplicate. The client gets no response.`,
   attempt: (attempts: number, most: number) => `attempt ${attempts} of ${most}`,
   retrying: (attempts: number, most: number, node: NodeId) => `waiting; attempt ${attempts} of ${most}, at ${ref.node(node)}`,
   once: 'stored response: the request had already taken effect, exactly once',

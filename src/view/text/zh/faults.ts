@@ -225,6 +225,8 @@ const SESSION: Faults['session'] = {
   applied: (index, what) => `${ref.entry(index)} 生效：${what}。`,
   repeated: (index, first, what) =>
     `${ref.entry(index)} 是${first === 0 ? '某个' : `已在${ref.entry(first)} 生效的`}请求的重试（${what}）：直接返回保存的响应，不再重复执行。`,
+  tooOld: (index, what, remembered) =>
+    `${ref.entry(index)}（${what}）过旧，不会被应用。会话只记得该客户端最近的 ${remembered} 个请求，因此无法判断它是否重复。客户端不会收到响应。`,
   attempt: (attempts, most) => `第 ${attempts} 次尝试，最多 ${most} 次`,
   retrying: (attempts, most, node) => `等待中；第 ${attempts} 次尝试，最多 ${most} 次，在${ref.node(node)}`,
   once: '返回保存的响应：该请求此前已生效，且恰好一次',
@@ -254,6 +256,7 @@ export const FAULTS_ZH: Faults = {
   expected: {
     lease: () =>
       '这是 etcd 租约读的预期行为：领导者只是周期性地检查多数派，因此按它自己的时钟，最长可在两个选举超时内继续处理读请求，而其他节点在一个选举超时后就可以投票。',
+    noSessions: (program) => `符合预期：${program} 没有客户端会话，请求在日志中出现几次，就执行几次。`,
     clock: (node) => `此外，${ref.node(node)} 的时钟发生了漂移。`,
     cause: {
       lied: (node) => `${ref.node(node)} 的磁盘丢失了已刷盘的写入`,

@@ -115,6 +115,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   noValues: '空',
   moreKeys: (count) => `另 ${count} 个`,
   duplicate: '重复请求',
+  tooOld: '过旧',
   skipped: '已跳过',
   uses: (node, what) => `节点 ${node} 使用的配置：${what}`,
   noMembers: '尚无',

@@ -58,7 +58,7 @@ export function defaultBootstrap({ initial }: NodeConfig): Bootstrap {
 }
 
 export function serverDefaults({ etcd, electionTick }: NodeConfig): Omit<ServerConfig, 'id' | 'clusterId' | 'name' | 'clientUrls'> {
-  const { quota = 0, retention = 0, revisions = 0, tick = 0 } = etcd ?? {};
+  const { quota = 0, retention = 0, revisions = 0, tick = 0, faithful = false } = etcd ?? {};
   const autoCompaction = revisions > 0 ? ({ mode: 'revision', retention: revisions } as const) : ({ mode: 'periodic', retention } as const);
-  return { ...DEFAULTS, electionTimeout: (electionTick * tick) / 1_000, quota, autoCompaction };
+  return { ...DEFAULTS, electionTimeout: (electionTick * tick) / 1_000, faithful, quota, autoCompaction };
 }

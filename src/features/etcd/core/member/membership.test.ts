@@ -28,6 +28,23 @@ test('a member that missed its removal exits when it reaches a peer again', () =
   expect(lab.node(3).failure).toEqual({ code: 'member-removed' });
 });
 
+test('a member that has just returned cannot be removed until its connection has stood for five seconds', () => {
+  const withReturned = (faithful) => {
+    const lab = startedLab({ faithful });
+    const removal = `etcdctl member remove ${lab.idOf(3)}`;
+    lab.act({ type: 'crash', node: 3 });
+    lab.elapse(1_000);
+    lab.act({ type: 'restart', node: 3 });
+    lab.elapse(2_000);
+    return { lab, removal };
+  };
+  const { lab, removal } = withReturned(true);
+  expect(lab.fails(1, removal)).toContain('unhealthy cluster');
+  lab.elapse(4_000);
+  expect(lab.ok(1, removal)).toContain('removed from cluster');
+  expect(withReturned(undefined).lab.ok(1, removal)).toContain('removed from cluster');
+});
+
 test('a leader that removes itself answers before it exits', () => {
   const lab = startedLab();
   expect(lab.ok(1, `etcdctl member remove ${lab.idOf(1)}`)).toContain('removed from cluster');

@@ -8,6 +8,8 @@ export interface ServerConfig {
   readonly name: Bytes;
   readonly clientUrls: readonly Bytes[];
   readonly electionTimeout: number;
+  /** The cluster's option of that name. Without it, `member remove` counts only the connections to the members that stay. */
+  readonly faithful: boolean;
   /** --quota-backend-bytes: 0: DEFAULT_QUOTA; below 0: none. */
   readonly quota: number;
   /** --max-request-bytes: of a request as it stands in the log. */
@@ -22,6 +24,7 @@ export interface ServerConfig {
 
 export const DEFAULTS = {
   electionTimeout: 1_000,
+  faithful: true,
   quota: 0,
   maxRequestBytes: 1_572_864,
   maxTxnOps: 128,
