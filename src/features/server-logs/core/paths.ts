@@ -1,13 +1,13 @@
 /** Derives the writer of a log file from its path. */
 
 /** Extensions, and the suffixes that rotation and compression add. */
-const SUFFIX = /(?:\.(?:log|txt|json|jsonl|ndjson|csv|tsv|out|err)(?:[.-]\d[\d.T_-]{0,30})?)?(?:\.gz)?$/;
+const SUFFIX = /(?:\.(?:log|txt|json|jsonl|ndjson|csv|tsv|out|err)(?:[.-]\d[\d.T_-]{0,30})?)?(?:\.gz)?$/i;
 
 /** Stems that tools give to the log of any member, also with the suffix of a rotation. */
 const GENERIC = /^(?:current|previous|etcd|logs?|messages|syslog|journal|stdout|stderr|output|out|all)(?:\.\d{1,8}|-\d{8})?$/i;
 
 /** The kubelet numbers the logs of a container's restarts: `0.log`, `1.log`. */
-const isGeneric = (name: string): boolean => name === '' || /^\d{1,3}\.log/.test(name) || GENERIC.test(stemOf(name));
+const isGeneric = (name: string): boolean => name === '' || /^\d{1,3}\.log/i.test(name) || GENERIC.test(stemOf(name));
 
 /** `m1.log.2.gz` gives `m1`. */
 export const stemOf = (name: string): string => name.replace(SUFFIX, '');
