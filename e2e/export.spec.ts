@@ -152,5 +152,6 @@ test('a step of the range can be emptied and typed again', async ({ page }) => {
   await expect(from).toHaveValue('15');
   await from.clear();
   await from.blur();
-  await expect(from).toHaveValue('15');
+  await expect(from).toHaveValue('');
+  await expect(dialogs(page).export.getByRole('alert')).toContainText('From step: enter a whole number from 0 to ');
 });

@@ -192,6 +192,7 @@ test('a snapshot file and the directory of a restored member show their keys', a
   await expectNoViolation(page, ['light', 'dark'], 'opened snapshot');
   await page.reload();
   await snapshot.getByRole('spinbutton', { name: 'Revision' }).fill('1');
+  await page.keyboard.press('Enter');
   await expect(snapshot.getByText('No keys.')).toBeVisible();
   await snapshot.getByRole('button', { name: 'Close the file' }).click();
   await page.getByLabel('Choose a folder').setInputFiles(`${recorded}/member`);

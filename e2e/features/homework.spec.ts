@@ -172,10 +172,14 @@ test('variants are printed in black and white, with the key on its own page', as
   await header(page).teach.click();
   await teach(page).newAssignment.click();
   await button(page, 'Print').click();
-  await page.getByRole('textbox', { name: 'Variants' }).fill('101');
-  await expect(page.getByRole('alert').last()).toHaveText('Enter a whole number from 1 to 100.');
-  await page.getByRole('textbox', { name: 'Variants' }).fill('3');
-  await page.getByRole('textbox', { name: 'Series' }).fill('12');
+  const type = async (name, text) => {
+    await page.getByRole('spinbutton', { name }).fill(text);
+    await page.keyboard.press('Enter');
+  };
+  await type('Variants', '101');
+  await expect(page.getByRole('alert').last()).toHaveText('Variants: “101” is not a whole number from 1 to 100.');
+  await type('Variants', '3');
+  await type('Series', '12');
   const key = region(page, 'Answer key').getByRole('heading', { level: 3 });
   await expect(key).toHaveCount(3);
   for (const number of [1, 2, 3]) {
@@ -192,7 +196,7 @@ test('variants are printed in black and white, with the key on its own page', as
 
   // Three variants fill their page, but one leaves room for the key.
   await page.emulateMedia({ media: null });
-  await page.getByRole('textbox', { name: 'Variants' }).fill('1');
+  await type('Variants', '1');
   await expect(key).toHaveCount(1);
   expect(await printedPages()).toHaveLength(2);
 });

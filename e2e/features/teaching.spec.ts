@@ -46,7 +46,15 @@ async function assign(page: Page): Promise<string> {
   await page.getByRole('textbox', { name: /^Instructions/ }).fill('Work <alone>.');
   await page.getByLabel('Due date').fill('2027-03-01');
   await pick(page, /^Who leads/);
-  await items(page).getByRole('textbox', { name: 'Points' }).fill('6');
+  const points = items(page).getByRole('spinbutton', { name: 'Points' });
+  await points.pressSequentially('2.5');
+  await points.blur();
+  await expect(items(page).getByRole('alert')).toHaveText('Points: “2.5” is not a whole number from 1 to 100.');
+  await button(page, 'Share').click();
+  await expect(points).toBeFocused();
+  await expect(points).toHaveValue('2.5');
+  await points.fill('5');
+  await points.press('ArrowUp');
   await pick(page, /^Commit by counting/);
   await button(items(page).first(), 'Remove').click();
   await expect(items(page)).toHaveCount(1);
@@ -121,7 +129,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
 
   // A correction of the points and the order keeps the answers, and grading again keeps a grade that was entered by hand.
   await button(page, 'Assignment').click();
-  await items(page).first().getByRole('textbox', { name: 'Points' }).fill('9');
+  await items(page).first().getByRole('spinbutton', { name: 'Points' }).fill('9');
   await button(items(page).first(), 'Move down').click();
   await phone.goto(await draftLink(page));
   await expect(region(phone, 'Hand in')).toContainText('Your score: 4.5 of 10.');
@@ -136,7 +144,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await expect(region(page, 'To check')).toContainText('has “EX”, and the result gives 18');
   expect(await download(page, 'Download with scores')).toBe(withGrade('EX'));
   await page.getByRole('checkbox', { name: 'Replace this grade' }).check();
-  await page.getByRole('textbox', { name: 'Out of' }).fill('100');
+  await page.getByRole('spinbutton', { name: 'Out of' }).fill('100');
   expect(await download(page, 'Download with scores')).toBe(withGrade(90));
 });
 

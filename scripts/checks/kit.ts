@@ -22,6 +22,7 @@ const SHARED = [
   'controls/second-click.ts',
   'controls/manual-link.tsx',
   'controls/menu.tsx',
+  'controls/number-input.tsx',
   'controls/segmented.tsx',
   'controls/slide-frame.tsx',
   'controls/editor/code-editor.tsx',

@@ -37,10 +37,10 @@ export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = fals
         </Note>
       )}
       <div className={`${styles.row} ${styles.downloads}`}>
-        <Button disabled={busy} onClick={() => onTake('svg', make, place)}>
+        <Button type="submit" disabled={busy} onClick={() => onTake('svg', make, place)}>
           {words.svg}
         </Button>
-        <Button kind="strong" disabled={busy || isTooLargeForPng} onClick={() => onTake('png', make, place)}>
+        <Button type="submit" kind="strong" disabled={busy || isTooLargeForPng} onClick={() => onTake('png', make, place)}>
           {words.png}
         </Button>
       </div>

@@ -1,6 +1,7 @@
 /** The keys of an opened store: a page of them at a chosen revision, with a prefix filter. */
 import { useEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
+import { NumberInput } from '#ui/controls/number-input.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { bytesOfText, type KeyPage, type KeyQuery, type ListedKey, listKeys, type RealStore } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -23,9 +24,8 @@ export function KeyBrowser({ store, revision: given }: KeyBrowserProps) {
   const { storeFiles: words } = useWords(ETCD_WORDS);
   const problemText = useProblemText();
   const [prefix, setPrefix] = useState('');
-  const [typed, setTyped] = useState<{ readonly text: string; readonly insteadOf: number }>();
-  const revisionText = typed?.insteadOf === given ? typed.text : `${given}`;
-  const revision = /^\d+$/.test(revisionText) ? Number(revisionText) : 0;
+  const [typed, setTyped] = useState<{ readonly revision: number; readonly insteadOf: number }>();
+  const revision = typed?.insteadOf === given ? typed.revision : given;
   const isReadable = revision >= store.oldestRevision && revision <= store.revision;
   // The last key of each earlier page of one listing.
   const listing = `${revision} ${prefix}`;
@@ -34,25 +34,23 @@ export function KeyBrowser({ store, revision: given }: KeyBrowserProps) {
   const { page, problem, done } = useKeyPage(isReadable ? store : undefined, { revision, prefix: bytesOfText(prefix), after: ends.at(-1) });
   const last = page === undefined ? 0 : page.skipped + page.keys.length;
   return (
-    <section className={styles.browser} aria-label={words.keys(isReadable ? revision : given)}>
-      <div className={styles.controls}>
+    <section className={styles.browser} aria-label={words.keys(revision)}>
+      <div className={styles.controls} data-number-alerts>
         <label>
           {words.prefix}
           <input type="search" value={prefix} spellCheck={false} autoCapitalize="off" onChange={({ target }) => setPrefix(target.value)} />
         </label>
         <label>
           {words.revision}
-          <input
-            type="number"
-            min={store.oldestRevision}
-            max={store.revision}
-            value={revisionText}
-            aria-invalid={!isReadable}
-            onChange={({ target }) => setTyped({ text: target.value, insteadOf: given })}
+          <NumberInput
+            name={words.revision}
+            range={{ least: store.oldestRevision, most: store.revision }}
+            reason={store.oldestRevision > 1 ? words.compactedRevisions : undefined}
+            value={revision}
+            onChange={(chosen) => setTyped({ revision: chosen, insteadOf: given })}
           />
         </label>
       </div>
-      {!isReadable && <p role="alert">{words.badRevision(store.oldestRevision, store.revision)}</p>}
       {problem !== undefined && <p role="alert">{problemText(problem)}</p>}
       {isReadable && (
         <div className={styles.controls}>

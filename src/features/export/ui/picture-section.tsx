@@ -44,7 +44,7 @@ export function PictureSection() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the dependencies are the choice.
   useEffect(() => say(''), [say, view, from, to]);
   return (
-    <section className={styles.job} aria-label={tabs.picture}>
+    <section className={styles.job} aria-label={tabs.picture} data-number-form>
       <Field label={words.view}>
         <select value={view} onChange={({ target }) => setView(target.value as PictureView)}>
           {PICTURE_VIEWS.map((each) => (

@@ -39,19 +39,21 @@ export function TextSection({ format }: { readonly format: 'mermaid' | 'shiviz' 
     return format === 'shiviz' ? shivizLog(frameAt, steps, text, session.setup()) : framesCsv(frameAt, steps);
   };
   return (
-    <section className={styles.job} aria-label={tabs[format]}>
+    <section className={styles.job} aria-label={tabs[format]} data-number-form>
       <TextPreview text={write(Math.min(range.to, range.from + PREVIEW_STEPS))} />
       <RangeFields from={from} to={to} head={head} onFrom={setFrom} onTo={setTo} />
       <Row className={styles.downloads}>
         {format === 'tables' ? (
           <>
-            <Button onClick={() => give('calls.csv', BYTE_ORDER_MARK + callsCsv(frameAt, range), 'text/csv')}>{download.calls}</Button>
-            <Button kind="strong" onClick={() => give('steps.csv', BYTE_ORDER_MARK + write(range.to), 'text/csv')}>
+            <Button type="submit" onClick={() => give('calls.csv', BYTE_ORDER_MARK + callsCsv(frameAt, range), 'text/csv')}>
+              {download.calls}
+            </Button>
+            <Button kind="strong" type="submit" onClick={() => give('steps.csv', BYTE_ORDER_MARK + write(range.to), 'text/csv')}>
               {download.steps}
             </Button>
           </>
         ) : (
-          <Button kind="strong" onClick={() => give(format === 'mermaid' ? 'mmd' : 'shiviz.log', write(range.to))}>
+          <Button kind="strong" type="submit" onClick={() => give(format === 'mermaid' ? 'mmd' : 'shiviz.log', write(range.to))}>
             {file.download}
           </Button>
         )}

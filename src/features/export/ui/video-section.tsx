@@ -31,7 +31,7 @@ export function VideoSection(): ReactNode {
   const film = (kind: FilmKind) =>
     run(async (stopped) => {
       const first = Math.min(from, to);
-      const last = Math.min(Math.max(from, to), first + FILM_STEPS - 1);
+      const last = Math.max(from, to);
       const tell = (frame: number) => say(words.filming(frame, last));
       const made = await filmStage(session, take, { kind, from: first, to: last }, tell, stopped);
       if (made === undefined) return say('');
@@ -42,15 +42,15 @@ export function VideoSection(): ReactNode {
     });
   if (!canFilm()) return <Note>{words.noFilm}</Note>;
   return (
-    <section className={styles.job} aria-label={tabs.video}>
+    <section className={styles.job} aria-label={tabs.video} data-number-form>
       <PicturePreview place={`${cursor}`} busy={busy} make={take} />
-      <RangeFields from={from} to={to} head={head} onFrom={setFrom} onTo={setTo} />
+      <RangeFields from={from} to={to} head={head} longest={FILM_STEPS} onFrom={setFrom} onTo={setTo} />
       <Row className={styles.downloads}>
         {busy && <Button onClick={stop}>{file.stop}</Button>}
-        <Button disabled={busy} onClick={() => void film('webm')}>
+        <Button disabled={busy} type="submit" onClick={() => void film('webm')}>
           {exports.download.webm}
         </Button>
-        <Button kind="strong" disabled={busy} onClick={() => void film('mp4')}>
+        <Button kind="strong" disabled={busy} type="submit" onClick={() => void film('mp4')}>
           {exports.download.mp4}
         </Button>
       </Row>

@@ -18,11 +18,8 @@ export function numberIn(text: string): number {
   return /^-?[\d.,]+$/.test(text) ? Number(text.replace(/[.,](?=.*[.,])/g, '').replace(',', '.')) : Number.NaN;
 }
 
-/** Reads a maximum that the lecturer has typed; undefined if it is not valid. */
-export function readOutOf(text: string): number | undefined {
-  const outOf = /^\d+(?:[.,]\d{0,2})?$/.test(text.trim()) ? numberIn(text.trim()) : 0;
-  return outOf > 0 && outOf <= HOMEWORK_LIMITS.outOf ? outOf : undefined;
-}
+/** The maximums that a lecturer may type. */
+export const OUT_OF_RANGE = { least: 0.01, most: HOMEWORK_LIMITS.outOf, decimals: 2 };
 
 /** Returns the value of a full score as the list writes it; empty if the list states none. */
 export function statedMaximum({ system, header, students, points }: ClassList, column: number): string {

@@ -1,10 +1,11 @@
 /** The class list or course system export: its columns, its download with the scores, and the students who have none. */
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
+import { NumberInput } from '#ui/controls/number-input.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
 import { Alert, Field, Row, Section } from '#ui/kit/pages.ts';
-import { fileName, HOMEWORK_LIMITS, type MissingStudent, readOutOf, scoreColumns } from '../core/index.ts';
+import { fileName, type MissingStudent, OUT_OF_RANGE, scoreColumns } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { filledLines, listProblemText } from '../view/index.ts';
 import { Findings } from './grades.tsx';
@@ -25,16 +26,12 @@ export function ClassListCard({
 }: ClassListProps): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { classList: words } = all;
-  const [isOutOfValid, setOutOfValid] = useState(true);
-  const chooseTarget = (change: GradingChoices): void => {
-    setOutOfValid(true);
-    onChoose({ ...change, outOf: undefined, replaced: undefined });
-  };
+  const chooseTarget = (change: GradingChoices): void => onChoose({ ...change, outOf: undefined, replaced: undefined });
   const idColumns = problem?.code === 'ambiguous-ids' ? problem.columns : [choices.idColumn ?? []].flat();
   const [, stem = '', extension = 'csv'] = /([^/]*)\.([ct]sv|xls|txt)[^/]*$/i.exec(table ?? '') ?? [];
   return (
     <Section title={words.title} className={styles.section}>
-      <Row className={styles.fields}>
+      <Row className={styles.fields} data-number-alerts>
         <Choice
           label={words.file}
           empty={words.none}
@@ -58,26 +55,20 @@ export function ClassListCard({
           onChange={(chosen) => chooseTarget({ column: chosen ?? '' })}
         />
         {filled !== undefined && (
-          <OutOf
-            key={`${table} ${column}`}
-            value={filled.outOf}
-            onChange={(outOf) => {
-              setOutOfValid(outOf !== undefined);
-              if (outOf !== undefined) onChoose({ outOf });
-            }}
-          />
+          <Field key={`${table} ${column}`} label={words.outOf}>
+            <NumberInput name={words.outOf} size={6} range={OUT_OF_RANGE} value={filled.outOf} onChange={(outOf) => onChoose({ outOf })} />
+          </Field>
         )}
         {filled !== undefined && book.listed.size > 0 && (
           <Button
             kind="strong"
-            disabled={!isOutOfValid}
+            type="submit"
             onClick={() => save(fileName([stem, 'graded'], extension), new Blob([filled.bytes], { type: 'text/csv' }))}
           >
             {words.download}
           </Button>
         )}
       </Row>
-      {!isOutOfValid && <Alert>{words.badOutOf(HOMEWORK_LIMITS.outOf)}</Alert>}
       {problem !== undefined && <Alert>{listProblemText(all, problem)}</Alert>}
       {list !== undefined && filled !== undefined && <p>{filledLines(all, list, filled).join(' ')}</p>}
       {book.missing.length > 0 && <Missing students={book.missing} />}
@@ -99,25 +90,6 @@ function Missing({ students }: { readonly students: readonly MissingStudent[] })
         ))}
       </Findings>
     </>
-  );
-}
-
-/** `onChange` gets undefined for a text that is not valid. */
-function OutOf({ value, onChange }: { readonly value: number; readonly onChange: (value: number | undefined) => void }): ReactNode {
-  const { classList: words } = useWords(HOMEWORK_WORDS).homework;
-  const [typed, setTyped] = useState<string>();
-  return (
-    <Field label={words.outOf}>
-      <input
-        inputMode="decimal"
-        size={6}
-        value={typed ?? value}
-        onChange={({ target }) => {
-          setTyped(target.value);
-          onChange(readOutOf(target.value));
-        }}
-      />
-    </Field>
   );
 }
 

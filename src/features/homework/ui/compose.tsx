@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { NumberInput } from '#ui/controls/number-input.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem, UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
 import { Box, Field, Note, Row, Section } from '#ui/kit/pages.ts';
@@ -23,7 +24,7 @@ import { AddItem } from './add-item.tsx';
 import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
 import { draftId } from './route.ts';
-import { assignmentHistory, notify, setDraft, useStoredHomework } from './state.ts';
+import { assignmentHistory, setDraft, useStoredHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
@@ -117,15 +118,10 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
   const item = draft.items[at] as Item;
   const others = draft.items.toSpliced(at, 1);
   const moveTo = (to: number): void => setDraft({ ...draft, items: others.toSpliced(to, 0, item) });
-  const setPoints = (text: string): void => {
-    const points = text === '' ? undefined : Number(text);
-    if (/^(?:[1-9]\d*)?$/.test(text) && (points ?? 0) <= HOMEWORK_LIMITS.points) addItem({ ...item, points }, at);
-    else notify(({ print }) => print.range(1, HOMEWORK_LIMITS.points));
-  };
   const type = section?.tasks[0]?.type === 'challenge' ? 'challenge' : section?.item.type;
   const edited = useAuthoredWork().find(({ id, source }) => item.type === 'lesson' && id === item.draft && source !== item.source);
   return (
-    <li>
+    <li data-number-alerts>
       <div className={styles.grow}>
         <strong>
           {at + 1}. {section?.tasks[0]?.type === 'change' ? section.tasks[0].text : section && sectionTitle(words, section)}
@@ -140,12 +136,14 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
       {edited !== undefined && <Button onClick={() => void addLesson(edited.source ?? '', edited.id)}>{words.compose.update}</Button>}
       <label className={styles.points}>
         {words.compose.points}
-        <input
-          inputMode="numeric"
-          value={item.points ?? ''}
+        <NumberInput
+          name={words.compose.points}
+          range={{ least: 1, most: HOMEWORK_LIMITS.points }}
+          value={item.points}
           placeholder={`${section?.tasks.length ?? ''}`}
           disabled={section?.tasks.length === 0}
-          onChange={({ target }) => setPoints(target.value)}
+          onChange={(points) => addItem({ ...item, points }, at)}
+          onClear={() => addItem({ ...item, points: undefined }, at)}
         />
       </label>
       <Button

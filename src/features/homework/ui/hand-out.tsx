@@ -25,10 +25,10 @@ export function HandOut(): ReactNode {
   const isEmpty = draft.items.length === 0;
   return (
     <>
-      <Button disabled={isEmpty} onClick={() => void showView('solve', draft, { id })}>
+      <Button type="submit" disabled={isEmpty} onClick={() => void showView('solve', draft, { id })}>
         {text.homework.compose.preview}
       </Button>
-      <Button kind="strong" disabled={isEmpty} aria-haspopup="dialog" onClick={() => useSharedDraft.setState(id, true)}>
+      <Button kind="strong" type="submit" disabled={isEmpty} aria-haspopup="dialog" onClick={() => useSharedDraft.setState(id, true)}>
         {text.screen.top.share}
       </Button>
       {isSharing && published !== undefined && <ShareAssignment published={published} />}

@@ -2,9 +2,10 @@
 
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
+import { NumberInput } from '#ui/controls/number-input.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DecisionBoard } from '#ui/kit/decision.ts';
-import { Alert, Box, Field, Note, Row } from '#ui/kit/pages.ts';
+import { Box, Field, Note, Row } from '#ui/kit/pages.ts';
 import {
   type Assignment,
   fingerprintOf,
@@ -35,11 +36,6 @@ interface Variant {
   readonly questions: readonly PrintedQuestion[];
 }
 
-/** Returns 0 unless the text is a whole number from 1 to `most`. */
-function wholeNumber(text: string, most: number): number {
-  return /^\d+$/.test(text) && Number(text) <= most ? Number(text) : 0;
-}
-
 /** An assignment always begins with the same series, so that a key printed later fits the sheets. */
 function firstSeries(assignment: Assignment | undefined): number {
   const seed =
@@ -50,7 +46,7 @@ function firstSeries(assignment: Assignment | undefined): number {
 /** Generates one variant per task of the event loop, so that the page stays responsive. */
 function useVariants(source: Worksheet | QuestionSpec | undefined, series: number, count: number): readonly Variant[] {
   const { homework: words, language } = useWords(HOMEWORK_WORDS);
-  const [made, setMade] = useState<{ readonly source: unknown; readonly variants: readonly Variant[] }>();
+  const [made, setMade] = useState<{ readonly source: unknown; readonly series: number; readonly variants: readonly Variant[] }>();
   useEffect(() => {
     if (source === undefined) return undefined;
     const generated = 'tasks' in source ? undefined : seriesOf(source, series);
@@ -62,7 +58,7 @@ function useVariants(source: Worksheet | QuestionSpec | undefined, series: numbe
         : [generated?.next().value ?? []].flat().map((question) => printedVariant(language, question));
     let timer: ReturnType<typeof setTimeout> | undefined;
     const extend = (variants: readonly Variant[]): void => {
-      setMade({ source, variants });
+      setMade({ source, series, variants });
       const number = variants.length + 1;
       if (number <= count)
         timer = setTimeout(() => extend([...variants, { name: words.print.variant(series, number), questions: questionsOf(number) }]));
@@ -70,7 +66,7 @@ function useVariants(source: Worksheet | QuestionSpec | undefined, series: numbe
     extend([]);
     return () => clearTimeout(timer);
   }, [source, series, count, language, words]);
-  return made !== undefined && made.source === source ? made.variants : [];
+  return made !== undefined && made.source === source && made.series === series ? made.variants : [];
 }
 
 export function Print(): ReactNode {
@@ -80,15 +76,21 @@ export function Print(): ReactNode {
   const printed = isSingle ? undefined : assignment;
   const sheet = useWorksheet(printed);
   const [spec, setSpec] = useState(FIRST_SPEC);
-  const [countText, setCount] = useState(assignment === undefined ? '4' : '1');
-  const [seriesText, setSeries] = useState(() => `${firstSeries(assignment)}`);
-  const [count, series] = [wholeNumber(countText, HOMEWORK_LIMITS.printedVariants), wholeNumber(seriesText, HIGHEST_SERIES)];
-  const variants = useVariants(printed === undefined ? spec : sheet, series, series === 0 ? 0 : count);
+  const [count, setCount] = useState(assignment === undefined ? 4 : 1);
+  const [series, setSeries] = useState(() => firstSeries(assignment));
+  const variants = useVariants(printed === undefined ? spec : sheet, series, count);
+  // A click on Print can itself change the count, by taking the focus from its field, so printing waits for the variants.
+  const [wantsPrint, setWantsPrint] = useState(false);
+  useEffect(() => {
+    if (!wantsPrint || variants.length !== count) return;
+    setWantsPrint(false);
+    window.print();
+  }, [wantsPrint, variants, count]);
   return (
     <>
       <Box className={`${shared.stack} ${shared.section}`} data-paper="no">
         <Note>{words.about}</Note>
-        <Row className={shared.fields}>
+        <Row className={shared.fields} data-number-alerts>
           {assignment !== undefined && (
             <Field label={words.what}>
               <select value={`${isSingle}`} onChange={({ target }) => setSingle(target.value === 'true')}>
@@ -98,13 +100,22 @@ export function Print(): ReactNode {
             </Field>
           )}
           {printed === undefined && <SpecFields spec={spec} onChange={setSpec} />}
-          <NumberField label={words.count} text={countText} isValid={count > 0} onChange={setCount} />
-          <NumberField label={words.series} text={seriesText} isValid={series > 0} onChange={setSeries} />
-          <Button kind="strong" disabled={variants.length === 0 || variants.length < count} onClick={() => window.print()}>
+          <Field label={words.count}>
+            <NumberInput
+              name={words.count}
+              size={6}
+              range={{ least: 1, most: HOMEWORK_LIMITS.printedVariants }}
+              value={count}
+              onChange={setCount}
+            />
+          </Field>
+          <Field label={words.series}>
+            <NumberInput name={words.series} size={6} range={{ least: 1, most: HIGHEST_SERIES }} value={series} onChange={setSeries} />
+          </Field>
+          <Button kind="strong" type="submit" aria-busy={wantsPrint} onClick={() => setWantsPrint(true)}>
             {words.print}
           </Button>
         </Row>
-        {count * series === 0 && <Alert>{words.range(1, count === 0 ? HOMEWORK_LIMITS.printedVariants : HIGHEST_SERIES)}</Alert>}
       </Box>
       {variants.length > 0 && (
         <div className={styles.paper}>
@@ -119,21 +130,6 @@ export function Print(): ReactNode {
         </div>
       )}
     </>
-  );
-}
-
-interface NumberFieldProps {
-  readonly label: string;
-  readonly text: string;
-  readonly isValid: boolean;
-  readonly onChange: (text: string) => void;
-}
-
-function NumberField({ label, text, isValid, onChange }: NumberFieldProps): ReactNode {
-  return (
-    <Field label={label}>
-      <input inputMode="numeric" size={6} value={text} aria-invalid={!isValid} onChange={({ target }) => onChange(target.value)} />
-    </Field>
   );
 }
 

@@ -63,7 +63,15 @@ export function HomeworkScreen(): ReactNode {
     opened.current = route;
   }, [route, words]);
   return (
-    <Page {...head} label={words.title} className={styles.screen} printsHead={view !== 'print'} onDragOver={takeFiles} onDrop={takeFiles}>
+    <Page
+      {...head}
+      label={words.title}
+      className={styles.screen}
+      printsHead={view !== 'print'}
+      onDragOver={takeFiles}
+      onDrop={takeFiles}
+      data-number-form
+    >
       <Alert data-paper="no" className={styles.notice} data-error={isError || isUnsaved} hidden={notice === undefined && !isUnsaved}>
         {notice?.(words)} {isUnsaved && words.notSaved} {offersUpdate && <UpdateOffer />}
       </Alert>

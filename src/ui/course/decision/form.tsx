@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { ACTION_PARTS, type ActionPart, type Decision, decisionWords, type NodeAction, wrongParts } from '#scenario';
 import { Button } from '../../controls/button.tsx';
+import { NumberInput } from '../../controls/number-input.tsx';
 import { Box, Note } from '../../controls/screens/section.tsx';
 import { Segmented } from '../../controls/segmented.tsx';
 import { useText } from '../../session-context.tsx';
@@ -30,7 +31,7 @@ export function DecisionForm({ decision, action, isJudged, onChange, onSubmit, q
   const replies = parts.includes('accepts') ? words.replies[type === 'requestVote' ? 'vote' : 'append'] : undefined;
   const hasEntries = decision.input.type === 'appendEntries' && decision.input.args.entries.length > 0;
   return (
-    <fieldset className={styles.form} aria-label={question} disabled={isJudged}>
+    <fieldset className={styles.form} aria-label={question} disabled={isJudged} data-number-form>
       <Box className={styles.situation}>
         <DecisionBoard
           situation={decision}
@@ -61,11 +62,11 @@ export function DecisionForm({ decision, action, isJudged, onChange, onSubmit, q
           ) : (
             <>
               {replies && (
-                <Button kind="strong" onClick={() => onSubmit({ ...action, accepts: true })}>
+                <Button kind="strong" type="submit" onClick={() => onSubmit({ ...action, accepts: true })}>
                   {replies.yes}
                 </Button>
               )}
-              <Button kind="strong" onClick={() => onSubmit({ ...action, accepts: false })}>
+              <Button kind="strong" type="submit" onClick={() => onSubmit({ ...action, accepts: false })}>
                 {replies?.no ?? words.done}
               </Button>
             </>
@@ -81,7 +82,9 @@ function AnswerStep({ name, children }: { readonly name: 'log' | 'state' | 'repl
   return (
     <li className={styles.step} data-answers={name}>
       <strong>{words.steps[name]}</strong>
-      <div className={styles.controls}>{children}</div>
+      <div className={styles.controls} data-number-alerts>
+        {children}
+      </div>
     </li>
   );
 }
@@ -146,23 +149,20 @@ function Stepper({
   readonly onChange: (value: number) => void;
 }): ReactNode {
   const words = decisionWords(useText().language);
-  const set = (wanted: number): void => onChange(Math.min(MOST, Math.max(0, Math.trunc(wanted) || 0)));
   return (
     <div className={styles.stepper}>
-      <Button kind="icon" aria-label={words.lower(name)} tabIndex={-1} data-low="" onClick={() => set(value - 1)}>
+      <Button kind="icon" aria-label={words.lower(name)} tabIndex={-1} data-low="" onClick={() => onChange(Math.max(0, value - 1))}>
         −
       </Button>
-      <input
-        type="number"
-        inputMode="numeric"
+      <NumberInput
+        name={name}
         aria-label={name}
-        min={0}
-        max={MOST}
-        value={`${value}`}
+        range={{ most: MOST }}
+        value={value}
         onFocus={({ target }) => target.select()}
-        onChange={({ target }) => set(target.valueAsNumber)}
+        onChange={onChange}
       />
-      <Button kind="icon" aria-label={words.raise(name)} tabIndex={-1} data-low="" onClick={() => set(value + 1)}>
+      <Button kind="icon" aria-label={words.raise(name)} tabIndex={-1} data-low="" onClick={() => onChange(Math.min(MOST, value + 1))}>
         +
       </Button>
     </div>

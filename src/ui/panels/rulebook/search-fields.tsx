@@ -1,6 +1,7 @@
 /** What a search is limited by: of chance, events and time; of every behaviour, what may be chosen how often. */
 import type { ExploreJob, SearchJob } from '#session';
 import type { Catalogue } from '#view/text';
+import { NumberInput } from '../../controls/number-input.tsx';
 import { useText } from '../../session-context.tsx';
 import { Choice, type Options } from './choice.tsx';
 import styles from './rulebook.module.css';
@@ -55,13 +56,12 @@ export function ChanceFields({ order, onChange }: FieldsProps<Chance>) {
       />
       <label className={styles.field}>
         <span>{words.seed}</span>
-        <input
+        <NumberInput
           className={styles.input}
-          type="number"
-          min={0}
-          max={MOST_SEED}
+          name={words.seed}
+          range={{ most: MOST_SEED }}
           value={seed}
-          onChange={(event) => onChange({ ...order, seed: Math.min(MOST_SEED, Math.max(0, Math.floor(Number(event.target.value)))) })}
+          onChange={(typed) => onChange({ ...order, seed: typed })}
         />
       </label>
     </>

@@ -62,7 +62,7 @@ function SearchForm() {
     else beginSearch(session, text, { brokenRules: broken, ...chance });
   };
   return (
-    <form className={styles.search} onSubmit={search} aria-labelledby="search-title">
+    <form className={styles.search} onSubmit={search} aria-labelledby="search-title" data-number-alerts>
       <Choice label={words.cluster} value={rules} onChange={setRules} options={ruleOptions(text, brokenRules)} />
       <Choice
         label={words.every.how}

@@ -20,7 +20,7 @@ export function BreakpointForm() {
     if (made !== undefined) session.breakpoints.add(made);
   };
   return (
-    <form className={styles.form} onSubmit={add} aria-label={words.add}>
+    <form className={styles.form} onSubmit={add} aria-label={words.add} data-number-alerts>
       <label className={`${styles.field} ${styles.kind}`}>
         <span>{words.kind}</span>
         <select

@@ -1,6 +1,7 @@
 /** What a breakpoint may be about, as fields of a form. */
 
 import { useTypeName } from '../../controls/notices/type-names.ts';
+import { NumberInput } from '../../controls/number-input.tsx';
 import { useFrame, useSetup, useText } from '../../session-context.tsx';
 import type { BreakpointDraft } from './breakpoint-draft.ts';
 import styles from './time.module.css';
@@ -78,15 +79,7 @@ export function NumberField({ label, value, onChange }: FieldProps<number>) {
   return (
     <label className={styles.field}>
       <span>{label}</span>
-      <input
-        className={styles.input}
-        type="number"
-        min={1}
-        max={999_999}
-        required
-        value={value === 0 ? '' : value}
-        onChange={(event) => onChange(Math.max(0, Math.floor(Number(event.target.value))))}
-      />
+      <NumberInput className={styles.input} name={label} range={{ least: 1, most: 999_999 }} value={value} onChange={onChange} />
     </label>
   );
 }

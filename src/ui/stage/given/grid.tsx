@@ -4,10 +4,10 @@ import { type ClipboardEvent, type CSSProperties, type KeyboardEvent, type Mouse
 import type { NodeId } from '#raft';
 import { type Cell, electableOf, isTermStated, printLogs, verdictsOf } from '#scenario';
 import { GIVEN_LIMITS, type GivenRow } from '#sim';
+import { NumberInput } from '../../controls/number-input.tsx';
 import { useWords } from '../../feature-text.ts';
 import { useSetup } from '../../session-context.tsx';
 import { EntryCellView } from '../log/entry-cell.tsx';
-import { Field } from './field.tsx';
 import styles from './grid.module.css';
 import { effectOfKey } from './grid-keys.ts';
 import { LOGS_EDITOR_WORDS } from './text/index.ts';
@@ -186,24 +186,24 @@ interface RowStateProps {
 function RowState({ editor, node, row, isMarked }: RowStateProps) {
   const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const isUnstated = { term: !isTermStated(editor.logs, node), vote: row.vote === 0, commit: false, snapshot: row.snapshot === undefined };
+  const most = { term: GIVEN_LIMITS.term, vote: editor.logs.length, commit: row.entries.length, snapshot: row.entries.length };
   const fields = useFields();
+  const set = (field: (typeof FIELDS)[number], value: number): boolean =>
+    editor.edit({ type: 'set-state', node, state: { [field]: value } });
   return (
     <>
       {fields.map((field) => (
         <td key={field} className={styles.field}>
-          <Field
-            inputMode="numeric"
+          <NumberInput
+            name={words.field(words.columns[field], node)}
             aria-label={words.field(words.columns[field], node)}
             placeholder={{ term: `${row.term}`, vote: '–', commit: undefined, snapshot: '–' }[field]}
             data-marked={field !== 'snapshot' && isMarked(node, field)}
-            value={isUnstated[field] ? '' : `${row[field]}`}
-            onText={(text) =>
-              editor.edit(
-                field === 'term' && text === ''
-                  ? { type: 'unstate-term', node }
-                  : { type: 'set-state', node, state: { [field]: Number(text) } },
-              )
-            }
+            range={{ most: most[field] }}
+            value={isUnstated[field] ? undefined : row[field]}
+            onFocus={({ target }) => target.select()}
+            onChange={(value) => set(field, value)}
+            onClear={() => (field === 'term' ? editor.edit({ type: 'unstate-term', node }) : set(field, 0))}
           />
         </td>
       ))}

@@ -30,6 +30,7 @@ export const STORE_FILES_EN = {
 
   keys: (revision: number) => `Keys at revision ${revision}`,
   prefix: 'Prefix',
+  compactedRevisions: 'Earlier revisions were compacted.',
   badRevision: (oldest: number, newest: number) =>
     `Enter a revision from ${oldest} to ${newest}.${oldest > 1 ? ' Earlier revisions were compacted.' : ''}`,
   searching: 'Reading keys…',

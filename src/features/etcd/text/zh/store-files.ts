@@ -30,6 +30,7 @@ export const STORE_FILES_ZH: Words<typeof STORE_FILES_EN> = {
 
   keys: (revision) => `修订版本 ${revision} 的键`,
   prefix: '前缀',
+  compactedRevisions: '更早的修订版本已被压缩。',
   badRevision: (oldest, newest) => `请输入 ${oldest} 到 ${newest} 之间的修订版本。${oldest > 1 ? '更早的修订版本已被压缩。' : ''}`,
   searching: '正在读取键…',
   noKeys: '没有键。',
