@@ -18,7 +18,9 @@ test('it prints the table, and writes a row for each run and the plot', async ()
   const { code, out, progress } = await run(ELECTION, '--runs', '2', '--csv', csv, '--svg', svg);
   expect([code, progress[0]]).toEqual([0, '4 of 4 runs']);
   expect(out).toMatch(/lost( +more than 1,000){3} +2\n.*median: #v1\/.*longest: #v1\//s);
-  expect(readFileSync(csv, 'utf8')).toMatch(/^variant,seed,elected\n"a, b",1,[\d.]+\n"a, b",2,[\d.]+\nlost,1,\nlost,2,\n$/);
+  expect(readFileSync(csv, 'utf8')).toMatch(
+    /^variant,seed,elected,elected outcome\n"a, b",1,[\d.]+,finished\n"a, b",2,[\d.]+,finished\nlost,1,,waiting\nlost,2,,waiting\n$/,
+  );
   expect(readFileSync(svg, 'utf8')).toContain('>a, b</text>');
 });
 

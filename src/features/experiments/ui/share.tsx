@@ -11,6 +11,7 @@ import { addressOf, copyText, embedHtml, LocalAddress, LongLinkWarning } from '#
 import { pngOf } from '#ui/kit/pictures.ts';
 import { BYTE_ORDER_MARK, fileStem } from '#view/export';
 import { editedText } from '../core/address.ts';
+import { openExperiment } from '../core/open.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import { plotPicture } from '../view/plot.ts';
 import { describe, resultCsv } from '../view/report.ts';
@@ -33,7 +34,11 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
     if (png === undefined) setMessage(words.noPng);
     else save(`${stem}.png`, png);
   };
-  const saveText = (): void => save(`${fileStem(title)}.raft`, editedText(parameters.draft, report.open.source));
+  const saveText = (): void => {
+    const text = editedText(parameters.draft, report.open.source);
+    const edited = openExperiment(text);
+    save(`${fileStem('file' in edited ? describe(edited, language).title : title)}.raft`, text);
+  };
   const texts = { [words.copyLink]: link, [words.copyEmbed]: embedHtml(link, title) };
   return (
     <Dialog title={screen.top.share} onClose={onClose}>

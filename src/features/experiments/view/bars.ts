@@ -1,7 +1,7 @@
 /** A measure with few values, as one group of bars for each value. */
 
 import { group, least, range, scaleBand, scaleLinear } from 'd3';
-import { labelWidth } from '#view/drawing';
+import { textWidth } from '#view/drawing';
 import { termsProbability } from '../core/formulas.ts';
 import type { MeasureSummary } from '../core/open.ts';
 import {
@@ -42,7 +42,7 @@ function legend({ labels, reference, words }: Report, style: PlotStyle): readonl
   const marks = [...labels, ...(reference?.splitVotes ? [words.formula] : [])].flatMap((whole, variant) => {
     if (whole === '') return [];
     const label = shortened(whole, font, right - left - 1.5 * font);
-    const width = labelWidth(label, font) + 1.5 * font;
+    const width = textWidth(label, font) + 1.5 * font;
     if (x > left && x + width > right) [x, y] = [left, y + 1.3 * font];
     const isFormula = variant === labels.length;
     const [colour, half] = isFormula ? [palette.ink, font / 14] : [colourOf(palette, variant), 0.5 * font];

@@ -1,15 +1,18 @@
 /** Places each curve's label beside it, where it covers the least. */
 
 import { least, range, sum } from 'd3';
-import { labelWidth } from '#view/drawing';
+import { textWidth } from '#view/drawing';
 import { type Area, areaOf, boxMark, colourOf, lineMark, type Mark, type PlotStyle, type Point, shortened, textMark } from './marks.ts';
 
 /** The distances of a label from its curve, in font sizes. A line connects the two if they are far apart or another curve is near. */
 const GAPS = [0.9, 1.8, 3, 5, 8];
 const HEIGHTS = range(0.06, 0.96, 0.06);
 
+/** Labels that are closer than this many pixels would read as one. */
+const SPACING = 8;
+
 function overlap(a: Area, b: Area): boolean {
-  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  return a.left < b.right + SPACING && b.left < a.right + SPACING && a.top < b.bottom && b.top < a.bottom;
 }
 
 /** `traces` has the points along each curve, from the bottom up. No label stands at a height in `reserved`. */
@@ -28,7 +31,7 @@ export function labelMarks(
   const placed: Area[] = [];
   return labels.flatMap((whole, variant) => {
     const label = shortened(whole, font, (area.right - area.left) / 2);
-    const width = labelWidth(label, font);
+    const width = textWidth(label, font);
     const candidates = rows.flatMap(({ share, y, occupied }) => {
       const x = traces[variant]?.find((point) => point[1] <= y)?.[0];
       if (x === undefined || reserved.some((height) => Math.abs(height - y) < font)) return [];

@@ -58,7 +58,7 @@ export function colourOf({ series, ink }: Palette, variant: number): string {
 
 /** Cuts a text that is wider than `width`. */
 export function shortened(text: string, font: number, width: number): string {
-  return fitText(text, width, font, labelWidth);
+  return fitText(text, width, font);
 }
 
 export function textMark(text: string, [x, y]: Point, fill: string, more: Mark['attributes'] = {}): Mark {
