@@ -201,6 +201,11 @@ export function unquoted(text: string, column: number): string {
   throw new FileTrouble('bad-text', column, `${LIMITS.text}`);
 }
 
+/** Reads a title or a note. It loses its quotes if it is one quoted string, and stays as it is if it merely begins with a quotation. */
+export function freeTextOf(text: string, column: number): string {
+  return /^"(?:[^"\\]|\\.)*"$/.test(text) ? unquoted(text, column) : text;
+}
+
 /** Returns a node as a file writes it. */
 export function writeNode(ref: NodeRef): string {
   if (ref.type === 'id') return `${ref.id}`;

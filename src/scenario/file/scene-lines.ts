@@ -1,7 +1,7 @@
 /** Reads the lines of a file that hold a scene's text or its translation. */
 import { BOOKMARK_LENGTH, NOTE_LENGTH } from '../bookmark.ts';
 import { isPlain } from '../plain-text.ts';
-import { unquoted } from './line.ts';
+import { freeTextOf, unquoted } from './line.ts';
 import { FileTrouble } from './problem.ts';
 import type { Action, Translation } from './read.ts';
 import type { Line } from './source-line.ts';
@@ -13,7 +13,7 @@ export function beatOf(line: Line): Action & { type: 'beat' } {
   const at = line.at + all.indexOf('"');
   const name = unquoted(quoted, at);
   const rest = line.text.slice(all.length);
-  const note = rest.startsWith('"') ? unquoted(rest, line.at + all.length) : rest;
+  const note = freeTextOf(rest, line.at + all.length);
   if (name.length > BOOKMARK_LENGTH || !isPlain(name)) throw new FileTrouble('bad-text', at, `${BOOKMARK_LENGTH}`);
   if (note.length > NOTE_LENGTH || !isPlain(note)) throw new FileTrouble('bad-text', line.at + all.length, `${NOTE_LENGTH}`);
   return { type: 'beat', name, note };
@@ -25,7 +25,7 @@ export function translationOf(line: Line): readonly [string, Translation] {
   if (quoted === '') throw new FileTrouble('expected', line.at, '"…": …');
   const at = line.at + all.length;
   const rest = line.text.slice(all.length);
-  const said = rest.startsWith('"') ? unquoted(rest, at) : rest;
+  const said = freeTextOf(rest, at);
   if (said.length > BOOKMARK_LENGTH + NOTE_LENGTH || !isPlain(said)) throw new FileTrouble('bad-text', at, `${NOTE_LENGTH}`);
   const [text = '', ...more] = said.split(' | ');
   return [unquoted(quoted, line.at), [text, more.join(' | ')]];

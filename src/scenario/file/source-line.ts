@@ -13,7 +13,9 @@ export function keyOf({ text, at }: Line): { readonly key: string; readonly valu
   const colon = text.indexOf(':');
   if (colon < 0) throw new FileTrouble('expected', at + text.length, ':');
   const after = text.slice(colon + 1);
-  return { key: text.slice(0, colon).trim(), value: after.trim(), at: at + colon + 1 + after.length - after.trimStart().length };
+  // As in YAML, a number or a word may be in quotes.
+  const value = after.trim().replace(/^"([\w.]+)"$/, '$1');
+  return { key: text.slice(0, colon).trim(), value, at: at + colon + 1 + after.length - after.trimStart().length };
 }
 
 export function lineOf(raw: string, number: number): Line {
