@@ -6,6 +6,7 @@ import type { Index, MessageType, NodeId, Term } from '#raft';
 import { assertNever } from '#raft';
 import { entryAt, type Frame, isSplitVote, type NodeView, type Role, roleOf } from '#sim';
 import { readExpression } from './expression.ts';
+import { allViolations } from './regions.ts';
 
 /** A node of 0 is any node, a message type of '' any type. */
 export type Breakpoint =
@@ -55,7 +56,7 @@ export function breakpointTest(breakpoint: Breakpoint): FrameTest {
     case 'heal':
       return (previous, frame) => previous.links !== frame.links && heals(previous, frame);
     case 'violation':
-      return (previous, frame) => frame.violations.length > previous.violations.length;
+      return (previous, frame) => allViolations(frame).length > allViolations(previous).length;
     case 'two-leaders':
       return begins(({ nodes }) => nodes.filter((node) => roleOf(node) === 'leader').length > 1);
     case 'when': {

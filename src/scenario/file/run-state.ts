@@ -21,7 +21,7 @@ export interface Deferred {
   readonly line: number;
   readonly frame: FrameNumber;
   readonly names: Map<string, NodeId>;
-  readonly region: number;
+  readonly region: number | undefined;
   readonly work: () => void;
 }
 
@@ -53,5 +53,5 @@ export function failingWithRequests({ moment, action }: Pick<FileStep, 'moment' 
     }
     return moment.claim(frame, who);
   };
-  return { ...moment, claim };
+  return { ...moment, claim: Object.assign(claim, moment.claim) };
 }

@@ -33,7 +33,7 @@ function stepsOf(question: Question, cluster: ClusterSetup, words: ExperimentWor
         wait,
         'when established leader: let index = nodes[leader].last + 1',
         'let written = establishedTerm',
-        // Conditions refer to the first region, which has the lowest keys.
+        // `commit` and `leader` refer to the first region, which has the lowest keys.
         `put ${cluster.regions.length > 0 ? '0' : 'x'} = 1 at leader`,
         'let start = time',
         `when commit >= index: fail "${words.lostWrite}" if committedTerm(index) > written`,

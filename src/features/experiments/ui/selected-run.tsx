@@ -1,7 +1,16 @@
 /** The run of the selected point, which is played again with its frames. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { type ExperimentFile, type FileRun, fileOfTrial, loadRunOptions, outcomeOf, playScenarioFile, type RunId } from '#scenario';
+import {
+  allViolations,
+  type ExperimentFile,
+  type FileRun,
+  fileOfTrial,
+  loadRunOptions,
+  outcomeOf,
+  playScenarioFile,
+  type RunId,
+} from '#scenario';
 import { Part } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
@@ -52,7 +61,7 @@ export function SelectedRun({ report, id, run, reveals, onStep }: SelectedRunPro
   const { name } = report.measure;
   const value = run?.measures?.find((each) => each.name === name && each.isReached)?.value ?? null;
   const outcome = run === undefined ? 'finished' : outcomeOf(run, name);
-  const violation = run?.frames.at(-1)?.violations[0];
+  const violation = run?.frames.slice(-1).flatMap(allViolations)[0];
   return (
     <section ref={section} className={styles.run}>
       <h2>{words.runTitle(id.seed, report.labels[id.variant] ?? '')}</h2>

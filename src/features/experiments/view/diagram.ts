@@ -15,13 +15,14 @@ interface Excerpt {
   readonly setup: ClusterSetup;
   readonly from: FrameNumber;
   readonly to: FrameNumber;
+  readonly region: number;
 }
 
 /** A short part is drawn in true time, which shows its timeouts. A longer one is drawn in causal order, with repeated elections folded. */
-export function runDrawing({ frames, setup, from, to }: Excerpt, width: number, text: Catalogue): Drawing {
+export function runDrawing({ frames, setup, from, to, region }: Excerpt, width: number, text: Catalogue): Drawing {
   const run = runOfFrames(
     setup,
-    frames.slice(0, to + 1).map((frame) => regionFrame(frame, 1)),
+    frames.slice(0, to + 1).map((frame) => regionFrame(frame, region)),
   );
   const isShort = run.frame(to).time - run.frame(from).time <= MAX_TIMEOUTS * paceOf(setup).election && to - from <= LIMIT;
   return spaceTimeDrawing(run, from, to, text, {

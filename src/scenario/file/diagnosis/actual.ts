@@ -1,8 +1,20 @@
 /** Says what a condition found in the frame where it did not hold. */
 import type { NodeId } from '#raft';
-import { type ClusterSetup, type Frame, lastIdOf, leaderOf, type NodeView, nodeOf, roleOf, type VirtualTime } from '#sim';
+import {
+  type ClusterSetup,
+  type Frame,
+  isThere,
+  lastIdOf,
+  leaderOf,
+  type NodeView,
+  nodeOf,
+  regionSetup,
+  roleOf,
+  type VirtualTime,
+} from '#sim';
 import { establishedLeader } from '../../condition/leaders.ts';
-import type { Claim, Subject, WhoIs } from '../expect.ts';
+import { allViolations } from '../../condition/regions.ts';
+import type { Claim, Observation, Subject } from '../expect.ts';
 import { writeNode, writeTime } from '../line.ts';
 import type { Bilingual } from '../problem.ts';
 import { writeText } from '../write.ts';
@@ -10,12 +22,10 @@ import type { DiagnosisWords } from './text/en.ts';
 import { inBothLanguages } from './text/index.ts';
 
 /** A file's run at the moment of a failure. */
-export interface RunState {
-  readonly frame: Frame;
+export interface RunState extends Observation {
   /** Later than the frame if a wait ended between two events. */
   readonly now: VirtualTime;
   readonly frames: readonly Frame[];
-  readonly who: WhoIs;
   readonly cluster: ClusterSetup;
 }
 
@@ -38,9 +48,10 @@ export function describeActual(claim: Claim, state: RunState): Bilingual {
   });
 }
 
-function clausesOf(claim: Claim, { frame, frames, who }: RunState, words: DiagnosisWords): readonly string[] {
+function clausesOf(claim: Claim, state: RunState, words: DiagnosisWords): readonly string[] {
+  const { frame, frames, who } = state;
   const { keyword, node, key = '', operands = [] }: Subject = claim.subject ?? { keyword: '' };
-  const absent = absentNodes(frame, words);
+  const absent = absentNodes(state, words);
   const counter = (name: keyof DiagnosisWords['counter']): readonly string[] =>
     valuesOf(frame, words, words.counter[name], (each) => `${name === 'last' ? lastIdOf(each.log).index : each[name]}`);
   switch (keyword) {
@@ -63,7 +74,7 @@ function clausesOf(claim: Claim, { frame, frames, who }: RunState, words: Diagno
       return [...counter('applied'), ...counter('last'), ...absent];
     case 'safe':
     case 'violation':
-      return [words.violated([...new Set(frame.violations.map(({ property }) => property))])];
+      return [words.violated([...new Set(allViolations(frame).map(({ property }) => property))])];
     case 'answered': {
       const waiting = (claim.requests?.(frame) ?? []).filter(({ status }) => status !== 'answered');
       return waiting.length === 0 ? [words.noRequest] : shortened(waiting.map((each) => words.unanswered(each.call, each.node)));
@@ -91,11 +102,17 @@ function valuesOf(frame: Frame, words: DiagnosisWords, name: string, read: (node
   return [...groups].map(([value, ids]) => words.value(name, value, ids));
 }
 
-function absentNodes({ nodes }: Frame, words: DiagnosisWords): readonly string[] {
-  const absent = nodes.filter(({ health }) => health !== 'up');
-  const down = absent.filter((node) => roleOf(node) !== 'off').map(({ id }) => id);
-  const off = absent.filter((node) => roleOf(node) === 'off').map(({ id }) => id);
-  return [...(down.length > 0 ? [words.down(down)] : []), ...(off.length > 0 ? [words.notStarted(off)] : [])];
+function absentNodes({ frame: { nodes, keys }, cluster, region }: RunState, words: DiagnosisWords): readonly string[] {
+  const setup = regionSetup(cluster, region, keys);
+  const reasonOf = (node: NodeView): string => (!isThere(node, setup) ? 'noReplica' : roleOf(node) === 'off' ? 'notStarted' : 'down');
+  const absent = Map.groupBy(
+    nodes.filter(({ health }) => health !== 'up'),
+    reasonOf,
+  );
+  return (['down', 'notStarted', 'noReplica'] as const).flatMap((reason) => {
+    const ids = absent.get(reason)?.map(({ id }) => id);
+    return ids === undefined ? [] : reason === 'noReplica' ? words.noReplica(ids, region) : words[reason](ids);
+  });
 }
 
 function leaders(frame: Frame, words: DiagnosisWords, mustBeEstablished: boolean): readonly string[] {

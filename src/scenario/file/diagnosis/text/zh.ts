@@ -26,6 +26,7 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
   value: (key, value, ids) => `在${nodes(ids)} 上，${key} ${value === undefined ? '没有值' : `为 ${value}`}`,
   down: (ids) => `${nodes(ids)} 已宕机`,
   notStarted: (ids) => `${nodes(ids)} 未启动`,
+  noReplica: (ids, region) => `${nodes(ids)} 上没有 Region ${region} 的副本`,
   role: (id, role, term) => `节点 ${id} ${ROLES[role]}${['off', 'down', 'stopped'].includes(role) ? '' : `，任期为 ${term}`}`,
   named: (name, id) => (id === 0 ? `没有节点符合“${name}”` : `“${name}”是节点 ${id}`),
   noLeader: '没有领导者',
