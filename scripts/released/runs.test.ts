@@ -71,6 +71,18 @@ testFormats([
     },
     means: { faithful: true, failures: [undefined, undefined, 'member-removed'] },
   },
+  ...Object.entries({
+    link: () => playLink(linkWithHash('60dca974')).last,
+    'scenario file': () => runScenarioFile(readScenarioFile(golden('append-and-local-read.raft')).file).frames.at(-1),
+  }).map(([form, lastFrame]) => ({
+    format: `an append and a local read in a ${form}`,
+    open: () => lastFrame().calls.map(({ op, result }) => [op, result.value]),
+    means: [
+      [{ type: 'append', key: 'x', value: 'a' }, null],
+      [{ type: 'append', key: 'x', value: 'b c' }, 'a'],
+      [{ type: 'get', key: 'x', local: true }, 'a'],
+    ],
+  })),
   {
     format: 'the option `change` in a link',
     open() {

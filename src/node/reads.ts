@@ -4,8 +4,10 @@
  */
 
 import type { ConfState, Index, Message, NodeId, ReadState } from '#raft';
-import type { ReadView } from './protocol.ts';
+import type { Outbox } from './outbox.ts';
+import type { ClientRequest, ReadView } from './protocol.ts';
 import type { ProcessParts } from './ready/parts.ts';
+import type { StateMachine } from './state-machine.ts';
 
 interface AppliedState {
   /** The index of the last applied entry. */
@@ -123,6 +125,13 @@ export class Reads {
     const { storage, raw } = this.member;
     return this.isAlone() && storage.term(this.#state.applied) !== raw.term;
   }
+}
+
+/** Answers a read with whatever the state machine holds after entry `applied`. Nobody confirms that this is the newest value. */
+export function serveLocalRead(out: Outbox, machine: StateMachine, { call, op, version }: ClientRequest, applied: Index): void {
+  const refusal = machine.readRefusal?.(op.key, version);
+  if (refusal === undefined) out.facts.push({ type: 'LocalReadServed', call, index: applied });
+  out.answers.push({ call, result: refusal ?? { ok: true, value: machine.get(op.key), index: applied } });
 }
 
 function viewOf({ entries }: Message, index: Index | undefined, confirmedBy: readonly NodeId[]): ReadView {

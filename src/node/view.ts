@@ -46,6 +46,7 @@ export class Viewer {
       progress: this.progressChange(raw),
       pairs: pairs?.pairs,
       pairsReset: pairs?.reset ?? false,
+      sessions: machine.takeSessions?.(),
       server: this.serverChange(machine),
     };
   }

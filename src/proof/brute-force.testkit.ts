@@ -27,5 +27,10 @@ function perform({ op, result }: Operation, value: string | null): { readonly va
   if (op.type === 'get') return { value };
   if (op.type === 'delete') return { value: null };
   if (op.type === 'put') return { value: op.value };
+  if (op.type === 'append') {
+    const longer = (value ?? '') + op.value;
+    if (longer.length <= 64) return { value: longer };
+    return result.type === 'unknown' ? { value } : undefined;
+  }
   return { value: value === op.expect ? op.value : value };
 }

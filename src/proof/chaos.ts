@@ -9,7 +9,7 @@ import { ExtraFaults } from './extra-faults.ts';
 import { checkLinearizable } from './linearizability.ts';
 import { checkLiveness, type Liveness } from './liveness.ts';
 import { type Counts, Probes } from './probes.ts';
-import { drawSwarm, type ExtraFault, type Strategy } from './swarm.ts';
+import { drawSwarm, type ExtraFault, type Strategy, type Workload } from './swarm.ts';
 
 /** The reason why a run has failed. */
 export type Failure =
@@ -40,6 +40,8 @@ export interface ChaosOptions {
   readonly strategy?: Strategy;
   readonly brokenRules?: readonly BreakId[];
   readonly membership?: ClusterSetup['membership'];
+  /** Local reads are not linearizable, so with them only the monitors judge the run. */
+  readonly workload?: Workload;
   /** The number of events in the safety phase. By default it is random, from 200 to 1,799. */
   readonly events?: number;
   readonly liveness?: boolean;
@@ -55,16 +57,20 @@ export interface ChaosOptions {
 /** The number of configurations that the linearizability checker may visit for a key whose replies the log's order does not explain. */
 const CONFIGURATIONS = 200_000;
 
+/** Clients that give up on an attempt early, and so send many requests twice. */
+const RETRYING = { clientRetries: 3, callTimeout: 100_000 };
+
 /** The independent random streams of a run. */
 const STREAM = { length: 1, swarm: 2, faults: 3, core: 4, extraFaults: 5 };
 
 export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
-  const { strategy = 'swarm', brokenRules = [], liveness = true, membership } = options;
+  const { strategy = 'swarm', brokenRules = [], liveness = true, membership, workload } = options;
   const extraRandom = new Random(seed, STREAM.extraFaults);
   const drawn = drawSwarm(new Random(seed, STREAM.swarm), extraRandom, strategy, brokenRules);
   const swarm = {
     ...drawn,
-    cluster: { ...drawn.cluster, ...(membership && { membership }) },
+    cluster: { ...drawn.cluster, ...(membership && { membership }), ...(workload && RETRYING) },
+    workload,
     extraFaults: options.extraFaults ?? drawn.extraFaults,
   };
   const events = options.events ?? drawLength(new Random(seed, STREAM.length));
@@ -76,7 +82,7 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
   const faultRandom = new Random(seed, STREAM.faults);
   safetyPhase(run, new Driver(swarm, faultRandom, new ExtraFaults(swarm, extraRandom)), faultRandom, events, options.goal);
   const reached = options.goal?.(run.head) === true;
-  const mustBeLinearizable = run.head.violations.length === 0 && !restsOnClocks(swarm.cluster);
+  const mustBeLinearizable = run.head.violations.length === 0 && !restsOnClocks(swarm.cluster) && workload !== 'local-reads';
   let failure = violationIn(run.head) ?? (mustBeLinearizable ? linearizabilityIn(history) : undefined);
   const livenessResult = failure === undefined && !reached && liveness ? checkLiveness(run, new Random(seed, STREAM.core)) : undefined;
   failure ??= violationIn(run.head) ?? stuck(livenessResult, run.head.number);

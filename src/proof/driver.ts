@@ -3,6 +3,7 @@
  * recoveries.
  */
 
+import type { ClientOp } from '#node';
 import type { ConfChangeType, NodeId, Random } from '#raft';
 import type { Command, Frame } from '#sim';
 import { DAMAGE_PLACES, leaderOf, nodeOf } from '#sim';
@@ -50,6 +51,7 @@ export class Driver {
     const value = `${++this.#value}`;
     const node = this.#requestTarget(frame);
     const known = nodeOf(frame.nodes, node)?.pairs.get(key) ?? null;
+    if (this.#swarm.workload !== undefined) return { type: 'request', node, op: this.#appendOrRead(key) };
     return {
       type: 'request',
       node,
@@ -62,6 +64,14 @@ export class Driver {
         { type: 'delete', key },
       ] as const),
     };
+  }
+
+  /** Appends one letter after another, so that a duplicate shows in the value. A rare delete makes room again. */
+  #appendOrRead(key: string): ClientOp {
+    const draw = this.#random.below(20);
+    if (draw === 0) return { type: 'delete', key };
+    if (draw < 12) return { type: 'append', key, value: String.fromCharCode(97 + (this.#value % 26)) };
+    return draw < 16 && this.#swarm.workload === 'local-reads' ? { type: 'get', key, local: true } : { type: 'get', key };
   }
 
   /** Returns the node that gets a request. It is usually the leader, and sometimes a deposed leader or a random node. */

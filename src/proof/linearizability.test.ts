@@ -25,6 +25,24 @@ test('a read that sees an older value than an earlier read is illegal, and the v
   expect(checkLinearizable(history.slice(0, 3))).toEqual({ verdict: 'linearizable' });
 });
 
+test('an append that is seen twice is illegal, and one without an answer may have failed for its length', () => {
+  const append = (value, result) => ({ call: 2, op: { type: 'append', key: 'x', value }, asked: 3, ended: 4, result });
+  const verdicts = (first, write, seen) => {
+    const history = [
+      { call: 1, op: put('x', first), asked: 1, ended: 2, result: found(null) },
+      write,
+      { call: 3, op: get('x'), asked: 5, ended: 6, result: found(seen) },
+    ];
+    return [checkLinearizable(history).verdict === 'linearizable', isLinearizable(history)];
+  };
+  const full = 'z'.repeat(64);
+  expect(verdicts('z', append('a', found('z')), 'za')).toEqual([true, true]);
+  expect(verdicts('z', append('a', found('z')), 'zaa')).toEqual([false, false]);
+  expect(verdicts('z', append('a', { type: 'unknown' }), 'zaa')).toEqual([false, false]);
+  expect(verdicts(full, append('a', { type: 'unknown' }), full)).toEqual([true, true]);
+  expect(verdicts(full, append('a', found(full)), full)).toEqual([false, false]);
+});
+
 test('a call without an answer may take effect at any later time, or never', () => {
   const lost: Operation = { call: 1, op: put('x', '1'), asked: 1, ended: NEVER, result: { type: 'unknown' } };
   const read = (call: number, value: string | null): Operation => ({

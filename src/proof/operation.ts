@@ -7,7 +7,7 @@ import type { FrameNumber } from '#sim';
 export const NEVER = Number.POSITIVE_INFINITY;
 
 export type OperationResult =
-  /** `value` is the value that a get has read, or that a put, a delete or a successful cas has replaced. */
+  /** `value` is the value that a get has read, or that a successful write has replaced. */
   | { readonly type: 'found'; readonly value: string | null }
   /** A cas has found a value other than the expected one. */
   | { readonly type: 'mismatch' }

@@ -38,6 +38,9 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 const EXTRA_FAULTS = ['clocks', 'filters'] as const;
 export type ExtraFault = (typeof EXTRA_FAULTS)[number];
 
+/** Clients that append and read, and always retry. With `local-reads`, half of their reads are local. */
+export type Workload = 'appends' | 'local-reads';
+
 export interface Swarm {
   readonly cluster: ClusterSetup;
   readonly strategy: Strategy;
@@ -50,6 +53,8 @@ export interface Swarm {
   readonly eventsPerRequest: number;
   /** The number of nodes whose disks may be damaged or lost. It is a minority, so that the cluster can still recover. */
   readonly disks: number;
+  /** The operations of the clients. By default they put, get, delete, and compare and swap. */
+  readonly workload?: Workload | undefined;
 }
 
 export function drawSwarm(random: Random, extraRandom: Random, strategy: Strategy, brokenRules: readonly BreakId[]): Swarm {

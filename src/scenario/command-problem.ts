@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { Command } from '#sim';
 import { command as commandSchema } from './command-schema.ts';
 import { firstHiddenCharacter } from './plain-text.ts';
+import { droppedField } from './stored-command.ts';
 
 interface CommandProblem {
   readonly code: 'command-character' | 'command-too-long' | 'command-invalid';
@@ -27,7 +28,7 @@ export function invalidField(command: unknown): string | undefined {
   if (typeof command !== 'object' || command === null) return 'A command is an object with a "type".';
   const { issues: [issue] = [], output } = v.safeParse(commandSchema, command);
   if (issue === undefined) {
-    const unknown = Object.keys(command).find((key) => !Object.hasOwn(output as object, key));
+    const unknown = droppedField(command, output);
     return unknown === undefined ? undefined : `The field "${unknown}" is unknown.`;
   }
   const field = v.getDotPath(issue);

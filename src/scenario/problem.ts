@@ -6,6 +6,8 @@ type ProblemCode =
   | 'unknown-preset'
   /** Made by a later Flotilla. */
   | 'unknown-version'
+  /** A command, or a field of one, is from a later Flotilla. `detail` is the command's number, from 1. */
+  | 'unknown-command'
   /** Not base64url, or not deflate. */
   | 'not-readable'
   /** The compressed text ends too early: often a link cut by a mail or chat program. */

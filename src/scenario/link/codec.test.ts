@@ -154,7 +154,7 @@ describe('a bad link gives one problem and never throws:', () => {
     ],
     ['lease reads without a quorum check', 'wrong-shape', () => cluster({ leaseReads: true })],
     ['a rule that does not exist', 'wrong-shape', () => cluster({ brokenRules: ['toString'] })],
-    ['an unknown command', 'wrong-shape', () => acts([1, { type: 'explode', node: 1 }])],
+    ['an unknown command', 'unknown-command', () => acts([1, { type: 'explode', node: 1 }])],
     ['a command of a node that cannot be', 'wrong-shape', () => acts([1, { type: 'crash', node: LIMITS.machines + 1 }])],
     ['an act before the beginning', 'wrong-shape', () => acts([-1, { type: 'heal-all' }])],
     ['acts that go beyond the last frame', 'wrong-shape', () => acts([LIMITS.frames, { type: 'heal-all' }], [1, { type: 'heal-all' }])],

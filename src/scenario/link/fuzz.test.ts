@@ -37,7 +37,7 @@ const SCENARIOS: readonly Scenario[] = [
   ...PRESETS.map(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) as Scenario),
   ...Array.from({ length: 20 }, (_, i) => randomScenario(i + 1)),
 ];
-const CODES = /^(too-long|unknown-preset|unknown-version|not-readable|cut-off|too-large|wrong-shape|bad-parameter)$/;
+const CODES = /^(too-long|unknown-preset|unknown-version|unknown-command|not-readable|cut-off|too-large|wrong-shape|bad-parameter)$/;
 
 let links: readonly string[] = [];
 beforeAll(async () => {

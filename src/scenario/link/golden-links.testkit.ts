@@ -93,4 +93,10 @@ export const GOLDEN_LINKS: readonly GoldenLink[] = [
     frame: 68,
     hash: 'fb4011cb',
   },
+  // Two appends, and a local read at a node that has missed the second one.
+  {
+    link: '#v1/rZDBSsUwFER_Jcz6CraloNkJ4hc8cBGyiO31EVqbmNw8LCX_Lu0TFMGdi1nNcGaYDQs0HhblYuRlVG6XmsPgZpXYjSBk6JYwQG-4BOGUoTuC-GHKz87LU0iPPk_QkgoTXn3KcvJvHIpkaNP0PbX3h2wlOGhj2lvaIGtkaCR-L5wFhCWMDN0QQty7vvzrLhAmXqHxAcLFzeWwUKsl0_TftOiSePFhAeGcQon7BNPtKWqtPeL_0v2ihmv73d-47hfuzHJzPDuvP5i1Wls_AQ?step=45',
+    frame: 45,
+    hash: '60dca974',
+  },
 ];

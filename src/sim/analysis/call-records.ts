@@ -34,7 +34,9 @@ export class CallRecords {
       if (fact.type === 'Applied') {
         if (fact.call > GIVEN_CALLS && !this.#records.has(fact.call)) this.#put(givenRecord(fact.call, fact.op, frame));
         if (this.#records.get(fact.call)?.appliedIn === undefined) this.#change(fact.call, { appliedIn: frame.number, index: fact.index });
-      } else if (fact.type === 'ReadServed') this.#change(fact.call, { index: appliedIn(frame) ?? fact.index });
+      } else if (fact.type === 'ReadServed' || fact.type === 'LocalReadServed') {
+        this.#change(fact.call, { index: appliedIn(frame) ?? fact.index });
+      }
     }
   }
 

@@ -119,7 +119,8 @@ function commandWordings(command: CommandAtNode, text: Catalogue): readonly stri
   switch (command.type) {
     case 'request': {
       const { op } = command;
-      if ('value' in op) return [words.write(commandText(text, { ...op, type: 'put' }, COMMAND_LETTERS)), words.request];
+      if ('value' in op)
+        return [words.write(commandText(text, op.type === 'cas' ? { ...op, type: 'put' } : op, COMMAND_LETTERS)), words.request];
       return [words[op.type === 'get' ? 'read' : 'delete'](shorten(op.key, COMMAND_LETTERS)), words.request];
     }
     case 'cut':

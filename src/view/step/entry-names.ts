@@ -12,7 +12,7 @@ const MOST_NAMED = 8;
 /** Returns a name such as `x=7` if the entry holds a client's write. */
 export function writeIn(entry: Entry | undefined, text: Catalogue): string | undefined {
   const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
-  return op?.type === 'put' ? commandName(text, op) : undefined;
+  return op?.type === 'put' || op?.type === 'append' ? commandName(text, op) : undefined;
 }
 
 export function isNoOp(entry: Entry | undefined): boolean {

@@ -94,7 +94,7 @@ function markOfType({ type, frame, parts }: Moment, state: Frame, text: Catalogu
 }
 
 function writeLabel({ op }: Happening, { timeline }: Catalogue): string {
-  const assignment = op?.type === 'put' ? `${op.key}=${op.value}` : undefined;
+  const assignment = op?.type === 'put' || op?.type === 'append' ? `${op.key}${op.type === 'put' ? '=' : '+='}${op.value}` : undefined;
   return assignment !== undefined && textWidth(assignment, LABEL_SIZE) <= MAX_WRITE_WIDTH ? assignment : timeline.marks.write;
 }
 

@@ -60,8 +60,8 @@ export function isSameLeadership(then: NodeView, now: NodeView): boolean {
   return now.health === 'up' && now.state === 'StateLeader' && now.term === then.term && now.incarnation === then.incarnation;
 }
 
-function receivesRead({ event, calls, http }: Frame): boolean {
-  if (http !== undefined) return false;
+function receivesRead({ event, calls, http, facts }: Frame): boolean {
+  if (http !== undefined || facts.some(({ type }) => type === 'LocalReadServed')) return false;
   if (event.type === 'deliver') return event.flight.message.type === 'MsgReadIndex';
   if (event.type === 'retry') return calls.some(({ call, op }) => call === event.call && op.type === 'get');
   return event.type === 'command' && event.note === undefined && event.command.type === 'request' && event.command.op.type === 'get';

@@ -38,6 +38,8 @@ export const HISTORY_ZH: Words<typeof HISTORY_EN> = {
     get: (key) => `get ${key}`,
     found: (key, value) => `get ${key} → ${value}`,
     delete: (key) => `del ${key}`,
+    append: (key, value) => `${key}+=${value}`,
+    local: (read) => `本地 ${read}`,
     cas: (key, expect, value) => `cas ${key} ${expect}→${value}`,
     absent: '∅',
     end: { refused: ' ✗', unknown: ' ?', pending: ' …' },

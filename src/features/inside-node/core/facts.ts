@@ -18,6 +18,7 @@ export const NON_CORE_FACTS: readonly AnyFact['type'][] = [
   'SnapshotTaken',
   'SplitOff',
   'ReadServed',
+  'LocalReadServed',
   'RequestDropped',
   'ProposalHeld',
   'ProposalsReleased',

@@ -61,10 +61,16 @@ function remember(setup: ClusterSetup, previous: Frame, frame: Frame, known: Rem
   return { frame: frame.number, memory, replaced };
 }
 
-const LOCAL_READ = (['ask', 'read'] as const).map((kind): Substep => ({ kind, facts: [], flights: [], from: 0, to: 0, call: 0 }));
+/** A GET of raftexample has no call, and so no substep in which a client is answered. */
+function localReadSteps({ facts }: Frame): readonly Substep[] {
+  const call = facts.find((fact) => fact.type === 'LocalReadServed')?.call ?? 0;
+  const kinds = call === 0 ? (['ask', 'read'] as const) : (['ask', 'read', 'answer'] as const);
+  return kinds.map((kind) => ({ kind, facts: kind === 'read' ? facts : [], flights: [], from: 0, to: 0, call }));
+}
 
-/** Returns true for a GET of raftexample, etcd's example server, which reads the store without the core. */
-function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
+/** Returns true if the event reads the store without the core, as every GET of raftexample does. */
+function isLocalRead({ raftexample }: ClusterSetup, { event, facts }: Frame): boolean {
+  if (facts.some(({ type }) => type === 'LocalReadServed')) return true;
   return (
     raftexample === true &&
     event.type === 'command' &&
@@ -77,7 +83,7 @@ function isLocalRead({ raftexample }: ClusterSetup, { event }: Frame): boolean {
 /** Returns the substeps of a frame. There are none if its event happens outside the nodes. */
 export function substepsIn(insides: Insides, previous: Frame, frame: Frame): readonly Substep[] {
   const machine = machineOf(frame);
-  if (isLocalRead(insides.setup, frame)) return LOCAL_READ;
+  if (isLocalRead(insides.setup, frame)) return localReadSteps(frame);
   return machine === 0 ? [] : readEvent(insides.setup, previous, frame, machine, memoryOf(insides, machine, previous.number)).steps;
 }
 

@@ -179,6 +179,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
     applyNothing: (from, to) => [`${entries(from, to)} 已应用。`, '空操作条目不改变状态机。'],
     read: ['读取键值存储。', '截至读索引的条目均已应用。'],
     answer: (result) => (result === '' ? '客户端收到响应。' : `客户端收到响应：${result}。`),
+    readLocally: ['读取键值存储。', '本地读不询问 Raft 核心，因此可能读到旧值。'],
     answeredRead: '该值反映了读请求开始前完成的所有写入。',
     answeredWrite: '对应的条目已提交并应用。',
     advance: ['Advance：该 Ready 已处理完毕。', '核心现在可以给出下一个 Ready。已持久化的条目移出 unstable 日志。'],

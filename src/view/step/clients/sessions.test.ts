@@ -4,8 +4,8 @@ import { entryAt, LocalRun, NEW_CLUSTER } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EN } from '../../text/en.ts';
 import { whyNot } from '../../why/not.ts';
-import { expectedText, stepAt } from '../index.ts';
 import { narrate } from '../clauses.testkit.ts';
+import { expectedText, stepAt } from '../index.ts';
 import { narratedRun } from '../stories.testkit.ts';
 
 /** Node 1 leads. Node 2 has forwarded `late=1` to it, and `message` is that proposal. */

@@ -223,6 +223,7 @@ const MACHINES: Pick<
   | 'ProposalHeld'
   | 'ProposalsReleased'
   | 'ReadServed'
+  | 'LocalReadServed'
   | 'JobStarted'
   | 'Printed'
   | 'JobWaits'
@@ -263,6 +264,7 @@ const MACHINES: Pick<
   ProposalHeld: () => 'It knows no leader, so the proposal waits until it does.',
   ProposalsReleased: ({ count }) =>
     `It now knows a leader, so its core takes ${count === 1 ? 'the waiting proposal' : `the ${count} waiting proposals`}.`,
+  LocalReadServed: ({ call, index }) => `It served read ${call} locally, with applied index ${index}.`,
   ReadServed: ({ call, index }) => `It served read ${call} at read index ${index}.`,
   JobStarted: ({ line }) => `$ ${line}`,
   Printed: ({ text }) => text.trimEnd(),

@@ -139,6 +139,7 @@ const MACHINES = {
   JobEnded: ({ exit }) => (exit === 0 ? '命令执行成功。' : exit < 0 ? '命令被中断。' : `命令结束，退出码为 ${exit}。`),
   ProposalHeld: () => '它不知道谁是领导者，提案一直等到它知道为止。',
   ProposalsReleased: ({ count }) => `它现在知道了领导者，核心于是接收等待中的 ${count} 个提案。`,
+  LocalReadServed: ({ call, index }) => `它在本地响应了读请求 ${call}，此时已应用索引为 ${index}。`,
   ReadServed: ({ call, index }) => `它以读索引 ${index} 响应了读请求 ${call}。`,
   EndpointTried: ({ node, call, outcome }) => {
     if (outcome === 'asked') return `客户端把 ${call} 发给节点 ${node}。任何成员都可以接受。`;

@@ -144,6 +144,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
   },
   request: {
     at: (node, what) => `客户端，在节点 ${node}：${what}`,
+    local: (what) => `本地 ${what}`,
     retry: (what) => `重试 ${what}`,
     waits: '等待中',
     commit: '等待提交',

@@ -54,8 +54,9 @@ export const SYNTAX_ZH: SyntaxWords = {
   },
   command: {
     put: '写入一个键。',
-    get: '读取一个键。',
+    get: '读取一个键。加上“locally”后，节点不询问其他节点。',
     delete: '删除一个键。',
+    append: '在值的末尾追加文本。',
     cas: '比较并交换。',
     run: '在 etcd 终端中输入一行。',
     interrupt: '在 etcd 终端中按 Ctrl-C。',
