@@ -222,14 +222,15 @@ test('a new cluster with too many nodes names the limit, until either count is l
   await dialogs(page).openNewCluster.click();
   await unfoldOptions(page);
   const [voters, learners] = ['Voters', 'Learners'].map((name) => page.getByRole('spinbutton', { name }));
-  const limit = await voters.getAttribute('max');
+  const limit = await voters.getAttribute('aria-valuemax');
   await voters.fill(limit);
   await learners.fill('1');
   await expect(learners).toHaveJSProperty(
     'validationMessage',
-    `A cluster can have at most ${limit} nodes, counting both voters and learners.`,
+    `Learners: “1” is not a whole number from 0 to 0. A cluster can have at most ${limit} nodes, counting both voters and learners.`,
   );
   await voters.fill('3');
+  await voters.blur();
   await expect(learners).toHaveJSProperty('validationMessage', '');
 });
 

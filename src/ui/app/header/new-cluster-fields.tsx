@@ -1,6 +1,7 @@
 /** The fields of a new cluster. */
 import { type ReactNode, useId } from 'react';
 import { type ClusterSetup, ignoresRivals, LIMITS, NEW_CLUSTER, programDefaults } from '#sim';
+import { NumberInput } from '../../controls/number-input.tsx';
 import { Field } from '../../controls/screens/field.tsx';
 import { Option } from '../../controls/screens/option.tsx';
 import { useText } from '../../session-context.tsx';
@@ -73,8 +74,8 @@ export function ClusterFields({ chosen, choose, hasLearners, onStickiness }: Clu
           label={words.learners}
           hint={words.learnersMean}
           value={learners}
-          high={Math.max(0, LIMITS.machines - (voters || 1))}
-          tooHighMessage={words.tooManyNodes(LIMITS.machines)}
+          high={Math.max(0, LIMITS.machines - voters)}
+          reason={words.tooManyNodes(LIMITS.machines)}
           onChange={(count) => choose({ learners: count })}
         />
       )}
@@ -180,9 +181,12 @@ function EtcdFields({ chosen: { quotaBytes, compactionRetention, compactionRevis
       <Count
         label={words.retention}
         hint={words.retentionMeans}
-        value={Math.ceil(compactionRetention / SECOND)}
+        value={compactionRetention / SECOND}
+        decimals={3}
         high={LIMITS.micros / SECOND}
-        onChange={(seconds) => choose({ compactionRetention: seconds * SECOND, ...(seconds > 0 && { compactionRevisions: 0 }) })}
+        onChange={(seconds) =>
+          choose({ compactionRetention: Math.round(seconds * SECOND), ...(seconds > 0 && { compactionRevisions: 0 }) })
+        }
       />
       <Count
         label={words.revisions}
@@ -222,7 +226,8 @@ function Times({ chosen: { tick, electionTick, heartbeatTick, latency }, choose 
         hint={words.latencyMeans}
         value={latency / 1_000}
         high={MOST_LATENCY}
-        onChange={(time) => choose({ latency: time * 1_000 })}
+        decimals={3}
+        onChange={(time) => choose({ latency: Math.round(time * 1_000) })}
       />
     </>
   );
@@ -234,25 +239,16 @@ interface CountProps {
   readonly value: number;
   readonly low?: number;
   readonly high: number;
-  /** Replaces the browser's message for a value above `high`, which gives no reason. */
-  readonly tooHighMessage?: string;
+  readonly decimals?: number;
+  /** Explains the range when a value is wrong. */
+  readonly reason?: string;
   readonly onChange: (value: number) => void;
 }
 
-export function Count({ label, hint, value, low = 0, high, tooHighMessage = '', onChange }: CountProps) {
+export function Count({ label, hint, value, low = 0, high, decimals = 0, reason, onChange }: CountProps) {
   return (
     <Field label={label} hint={hint}>
-      <input
-        ref={(input) => input?.setCustomValidity(value > high ? tooHighMessage : '')}
-        type="number"
-        inputMode="numeric"
-        required
-        min={low}
-        max={high}
-        step={1}
-        value={Number.isNaN(value) ? '' : value}
-        onChange={(event) => onChange(event.target.valueAsNumber)}
-      />
+      <NumberInput name={label} range={{ least: low, most: high, decimals }} reason={reason} value={value} onChange={onChange} />
     </Field>
   );
 }
