@@ -91,13 +91,38 @@ test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab
   await button(page, 'Show in the code').click();
   await expect(page.locator('.cm-activeLine')).toHaveText(/onRequestVote\(args\)/);
   await write(page, REFERENCE);
-  await button(page, 'Repeat with my changes').click();
-  await expect(lab(page).results).toContainText(`Up to step ${mistake}, no mistake was found`, SLOW);
   const isWhole = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
   if (!isWhole) await limitRunsPerStage(page, 2);
-  await button(page, 'Check').click();
-  await expect(page.getByText(`All five stages passed: no violation in ${isWhole ? 300 : 10} runs.`)).toBeVisible({ timeout: 480_000 });
+  await button(page, 'Check my changes').click();
+  const passed = page.getByText(`All five stages passed: no violation in ${isWhole ? 300 : 10} runs.`);
+  await expect(passed).toBeVisible({ timeout: 480_000 });
   await expect(verdict(page)).toBeHidden();
+
+  await page.reload();
+  await expect(passed).toBeVisible();
+  await expect(button(page, 'Election passed')).toBeVisible();
+  await write(page, VOTES_TWICE);
+  await expect(passed).toBeHidden();
+  await expect(button(page, 'Election not checked')).toBeVisible();
+});
+
+test('a repeated run claims no fix, and restoring the bug keeps the edits', async ({ page }) => {
+  await page.goto('./#?screen=code&exercise=two-votes');
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText('does not save', SLOW);
+  await editor(page).press('ControlOrMeta+Home');
+  await page.keyboard.insertText('// Not a fix.\n');
+  await button(page, 'Repeat this run with my code').click();
+  await expect(verdict(page)).toBeHidden(SLOW);
+  await expect(lab(page).results).toContainText('The code has changed since this result. Check it again.');
+
+  await page.reload();
+  await button(page, 'Restore the bug').click();
+  await expect(lab(page).results).toContainText('Your edits are kept as copy 1');
+  await expect(editor(page)).not.toContainText('Not a fix');
+  await page.reload();
+  await page.getByRole('combobox', { name: 'Program' }).selectOption('copy-1-two-votes');
+  await expect(editor(page)).toContainText('Not a fix');
 });
 
 test('typed keys go to the editor, the draft survives a reload, and a link with code neither replaces it nor runs', async ({

@@ -1,6 +1,6 @@
 /** The Code screen: the editor in its own column, and the result of Check above the run. */
 
-import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
@@ -21,9 +21,10 @@ import { OWN_WORDS } from '../text/index.ts';
 import { isStall } from '../view/verdict-text.ts';
 import { CallView } from './call-view.tsx';
 import { Change } from './change.tsx';
+import { CheckButton, useStartLogs } from './check-button.tsx';
 import styles from './panel.module.css';
 import { type Problem, ProblemCard, RepeatButton } from './problem-card.tsx';
-import { Checklist, CheckStatus, RepeatStatus, SnapshotsOption } from './report.tsx';
+import { Checklist, CheckStatus, SnapshotsOption } from './report.tsx';
 import { Share } from './share.tsx';
 import { StartOver } from './start-over.tsx';
 import { copyOf } from './stored-programs.ts';
@@ -32,8 +33,6 @@ import { useDifference, useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
 import {
   builtInSource,
-  cancel,
-  check,
   followRun,
   isPaperVariant,
   OWN,
@@ -58,15 +57,13 @@ export function CodeScreen(): ReactNode {
   const setup = useSetup();
   useEffect(() => followRun(setup, requested), [setup, requested]);
   useProgramInRoute(exercise);
-  const { attempt, lastCheck, selected } = useWorkbench();
+  const { attempt, selected } = useWorkbench();
   const source = useSelectedSource();
   const origin = originOfRun(setup, selected, source);
   const problem = useOpenProblem(origin, source);
   const { views, shown, setShown } = useViews();
   const syntaxLine = attempt?.problem?.kind === 'source' && attempt.source === source ? attempt.problem.line : undefined;
   const task = <Task hasProblem={problem !== undefined} />;
-  const isRepeatOfEdit = attempt?.hasRepeated && origin === 'editor' && lastCheck?.source !== source;
-  const seemsFixed = isRepeatOfEdit && setup.algorithm === 'own' && problem === undefined;
   return (
     <>
       <ScreenAside label={words.name} className={styles.screen}>
@@ -96,7 +93,7 @@ export function CodeScreen(): ReactNode {
         {!isPaperVariant(selected) && <Checklist onExplain={() => setShown('task')} />}
         <div className={styles.findings}>
           {!isPaperVariant(selected) && task}
-          {seemsFixed ? <RepeatStatus /> : <CheckStatus isRunEdited={problem !== undefined && origin === 'earlier'} />}
+          <CheckStatus isRunEdited={problem !== undefined && origin === 'earlier'} />
           {problem && <ProblemCard {...problem} isEdited={origin === 'earlier'} />}
         </div>
         {shown !== 'task' && <Origin origin={origin} hasProblem={problem !== undefined} />}
@@ -219,22 +216,14 @@ function handlerLine(source: string, frame: Frame | undefined): number | undefin
   return position < 0 ? undefined : position + 1;
 }
 
-/** After a click on Check, the student can go on typing at the cursor. */
-function keepFocus(event: MouseEvent): void {
-  if (document.activeElement?.matches('[data-code-editor]')) event.preventDefault();
-}
-
 function Toolbar(): ReactNode {
   const session = useSession();
-  const text = useWords(OWN_WORDS);
-  const { own, language } = text;
+  const { own, language } = useWords(OWN_WORDS);
   const { given } = useSetup();
   const { panel: words, exercises, paper } = own;
-  const { selected, linked, attempt } = useWorkbench();
+  const { selected, linked, attempt, startsFromGiven } = useWorkbench();
   const { sources } = usePrograms();
-  const [startsFromGiven, setStartsFromGiven] = useState(false);
-  const offered = isPaperVariant(selected) ? given : undefined;
-  const start = startsFromGiven ? offered : undefined;
+  const start = useStartLogs();
   const others = Object.keys({ ...sources, ...linked }).filter((id) => id.startsWith('link-') || copyOf(id) !== undefined);
   const titleOf = (id: string): string => {
     const copy = copyOf(id);
@@ -258,19 +247,14 @@ function Toolbar(): ReactNode {
         {others.map(option)}
       </select>
       <Button onClick={() => void run(session, { given: start })}>{words.run}</Button>
-      <Button
-        kind="strong"
-        className={styles.check}
-        onMouseDown={keepFocus}
-        onClick={() => (attempt?.isBusy ? cancel() : void check(session, text, start))}
-      >
+      <CheckButton kind="strong" className={styles.check}>
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
-      </Button>
+      </CheckButton>
       <Share />
       {!isPaperVariant(selected) && !isExercise(selected) && <SnapshotsOption />}
-      {offered !== undefined && (
+      {given !== undefined && isPaperVariant(selected) && (
         <label className={styles.option}>
-          <input type="checkbox" checked={startsFromGiven} onChange={() => setStartsFromGiven(!startsFromGiven)} />
+          <input type="checkbox" checked={startsFromGiven} onChange={() => useWorkbench.setState({ startsFromGiven: !startsFromGiven })} />
           {paper.fromGiven}
         </label>
       )}
@@ -283,7 +267,6 @@ function Task({ hasProblem }: { readonly hasProblem: boolean }): ReactNode {
   const { own, language } = useWords(OWN_WORDS);
   const { panel: words, exercises, paper } = own;
   const { selected: id, attempt } = useWorkbench();
-  const { sources } = usePrograms();
   const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language]];
   if (attempt !== undefined && change === undefined) return null;
   if (id === OWN || copyOf(id) !== undefined) return !hasProblem && <Note>{words.begin}</Note>;
@@ -293,7 +276,7 @@ function Task({ hasProblem }: { readonly hasProblem: boolean }): ReactNode {
   return (
     <p className={styles.status}>
       {about} {isAnswered && change?.[2]}{' '}
-      <StartOver label={isExercise(id) ? words.startOver : paper.restore} source={sources[id] ?? original} original={original} />
+      <StartOver key={id} id={id} label={isExercise(id) ? words.startOver : paper.restore} original={original} />
     </p>
   );
 }

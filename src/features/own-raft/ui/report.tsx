@@ -3,7 +3,6 @@ import { TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Note } from '#ui/kit/pages.ts';
-import { useSessionState } from '#ui/session-context.tsx';
 import type { CheckProgress, CheckReport } from '../core/check/check.ts';
 import { withoutName } from '../core/paper/diff.ts';
 import { isExercise } from '../exercises.ts';
@@ -13,7 +12,8 @@ import { changeResultsText } from '../view/results.ts';
 import type { OwnCatalogue } from '../view/verdict-text.ts';
 import styles from './panel.module.css';
 import { useProblems } from './problem-card.tsx';
-import { type Attempt, isPaperVariant, showLine, useSelectedSource, useWorkbench } from './workbench.ts';
+import type { StoredStage } from './stored-programs.ts';
+import { type Attempt, isPaperVariant, showLine, useSelectedSource, useStoredStages, useWorkbench } from './workbench.ts';
 
 const MARKS = { passed: <Icon name="check" size={14} />, failed: <Icon name="close" size={14} />, departs: '!' } as const;
 
@@ -22,7 +22,8 @@ export function Checklist({ onExplain }: { readonly onExplain: () => void }): Re
   const { stages: names, panel: words, guide } = useWords(OWN_WORDS).own;
   const { selected, attempt, lastCheck, wantsSnapshots } = useWorkbench();
   const progress = attempt?.progress;
-  const results = (progress ?? lastCheck?.report)?.stages ?? [];
+  const stored = useStoredStages();
+  const results = (progress ?? lastCheck?.report)?.stages ?? stored ?? [];
   const source = useSelectedSource();
   const isOutdated = progress === undefined && lastCheck !== undefined && lastCheck.source !== source;
   const hasSixth = (!isExercise(selected) && wantsSnapshots) || results.some(({ stage }) => stage === 6);
@@ -62,11 +63,13 @@ export function CheckStatus({ isRunEdited }: { readonly isRunEdited: boolean }):
   const { attempt, lastCheck } = useWorkbench();
   const source = withoutName(useSelectedSource());
   const problems = useProblems();
+  const stored = useStoredStages();
   const isFinished = !attempt?.isBusy && attempt?.problem === undefined;
   const shown = isFinished ? lastCheck : attempt;
   const isEdited = !attempt?.isBusy && (isRunEdited || (shown !== undefined && withoutName(shown.source) !== source));
   const hasError = shown?.problem !== undefined && shown.problem.kind !== 'cancelled';
-  const tone = shown?.hasPassed ? 'good' : hasError ? 'bad' : undefined;
+  const hasPassedBefore = shown === undefined && stored?.every(({ passed }) => passed);
+  const tone = shown?.hasPassed || hasPassedBefore ? 'good' : hasError ? 'bad' : undefined;
   const line = shown?.problem?.kind === 'source' ? shown.problem.line : undefined;
   const reached = shown?.report === undefined || isEdited || isPaperVariant(shown.id) ? undefined : reachedText(text, shown.report);
   const mayLackBracket = shown?.problem?.kind === 'source' && /unexpected token/i.test(shown.problem.text);
@@ -77,6 +80,7 @@ export function CheckStatus({ isRunEdited }: { readonly isRunEdited: boolean }):
       <p className={styles.status} role="status" data-tone={isEdited ? undefined : tone}>
         {reached !== undefined && <strong className={styles.reached}>{reached} </strong>}
         {shown && !attempt?.progress && <span>{statusText(text, shown)} </span>}
+        {hasPassedBefore && stored && <span>{passedText(text, stored)} </span>}
         {isEdited && <strong>{words.edited} </strong>}
         {line !== undefined && <TextButton onClick={() => showLine(line)}>{words.showCode}</TextButton>}
         {isFinished && problems.count > 0 && problems.current < 0 && (
@@ -87,13 +91,6 @@ export function CheckStatus({ isRunEdited }: { readonly isRunEdited: boolean }):
       {shown?.report !== undefined && !isPaperVariant(shown.id) && <LimitsOfPass {...shown.report} />}
     </>
   );
-}
-
-/** Stands in for the outdated verdicts while a run that was repeated with the edited code has no problem. */
-export function RepeatStatus(): ReactNode {
-  const { panel: words } = useWords(OWN_WORDS).own;
-  const head = useSessionState((state) => state.head);
-  return <p>{words.repeated(head)}</p>;
 }
 
 function Progress({ stage, steps, runs, of, found }: CheckProgress): ReactNode {
@@ -127,6 +124,13 @@ function LimitsOfPass({ stages, unchecked, idleRate }: CheckReport): ReactNode {
   );
 }
 
+function passedText({ own }: OwnCatalogue, stages: readonly StoredStage[]): string {
+  return own.panel.allPassed(
+    stages.reduce((sum, { runs }) => sum + runs, 0),
+    stages.length > 5,
+  );
+}
+
 function statusText(text: OwnCatalogue, { id, problem, report, hasPassed, givenLogs }: Attempt): string {
   const { own, handlers, screen } = text;
   if (problem?.kind === 'source') return own.sourceProblem(problem.line, problem.text);
@@ -140,7 +144,6 @@ function statusText(text: OwnCatalogue, { id, problem, report, hasPassed, givenL
       ...(givenLogs === 'impossible' && !hasPassed ? [own.paper.impossibleGiven] : []),
     ]);
   }
-  const runs = report.stages.reduce((sum, stage) => sum + stage.runs, 0);
-  const passed = hasPassed ? [own.panel.allPassed(runs, report.stages.length > 5)] : [];
+  const passed = hasPassed ? [passedText(text, report.stages)] : [];
   return screen.sentences([...passed, ...verdictsOf(text, report)]);
 }

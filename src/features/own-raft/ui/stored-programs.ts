@@ -1,23 +1,39 @@
 /** The user's programs in the work store. They share one key, and are merged program by program. */
+import * as v from 'valibot';
 import { json } from '#page/storage.ts';
 import type { WorkKind, WorkStore } from '#page/work/store.ts';
+import { finish, mixText } from '#sim';
 
 const PROGRAMS_KEY = 'flotilla/own-raft';
+
+const CHECKS = v.record(
+  v.string(),
+  v.array(v.object({ stage: v.picklist([1, 2, 3, 4, 5, 6]), passed: v.boolean(), isSafeAndLive: v.boolean(), runs: v.number() })),
+);
+
+/** The part of a stage's result that is stored. */
+export type StoredStage = v.InferOutput<typeof CHECKS>[string][number];
 
 export interface Programs {
   readonly version: 1;
   /**
    * The edited programs by id: `own`, an exercise, `link-DIGEST` for code that came with a link, or `copy-NUMBER-ID` for a version
-   * that conflicted with the program `ID`.
+   * of the program `ID` that conflicted with another, or that its original has replaced.
    */
   readonly sources: Readonly<Record<string, string>>;
   /** The exercises that have passed a check. */
   readonly solved: readonly string[];
   /** The program that an editor showed last. */
   readonly selected: string;
+  /** The stages' results in the last check of each source, by the source's digest. */
+  readonly checks?: Readonly<Record<string, readonly StoredStage[]>>;
 }
 
 const NO_PROGRAMS: Programs = { version: 1, sources: {}, solved: [], selected: 'own' };
+
+export function digestOf(source: string): number {
+  return finish(mixText(0, source)) >>> 0;
+}
 
 /** Returns undefined for a program that is not a copy. */
 export function copyOf(id: string): { readonly number: number; readonly original: string } | undefined {
@@ -27,9 +43,9 @@ export function copyOf(id: string): { readonly number: number; readonly original
 
 export const PROGRAMS: WorkKind<Programs> = {
   codec: json<Programs>((found) => {
-    const { version, sources, solved, selected } = Object(found);
+    const { version, sources, solved, selected, checks } = Object(found);
     const isValid = version === 1 && [selected, ...solved, ...Object.values(sources)].every((each) => typeof each === 'string');
-    return isValid ? { version, sources, solved: [...solved], selected } : undefined;
+    return isValid ? { version, sources, solved: [...solved], selected, ...(v.is(CHECKS, checks) && { checks }) } : undefined;
   }),
   owns: (key) => key === PROGRAMS_KEY,
   merge(existing, incoming, base) {
@@ -43,7 +59,8 @@ export const PROGRAMS: WorkKind<Programs> = {
     for (const [id, source] of conflicting) sources[copyId(sources, id, source)] = source;
     const solved = [...new Set([...existing.solved, ...incoming.solved])];
     const { selected } = base === undefined ? existing : incoming;
-    return { value: { version: 1, sources, solved, selected }, conflict: conflicting.length > 0 ? 'copied' : undefined };
+    const checks = (existing.checks ?? incoming.checks) && { checks: { ...existing.checks, ...incoming.checks } };
+    return { value: { version: 1, sources, solved, selected, ...checks }, conflict: conflicting.length > 0 ? 'copied' : undefined };
   },
 };
 
@@ -72,6 +89,28 @@ export class StoredPrograms {
 
   edit(id: string, source: string): void {
     this.#change({ selected: id, sources: { ...this.read().sources, [id]: source } });
+  }
+
+  /** Replaces a program's edited source with its original. Returns the number of the copy that keeps the edits. */
+  startOver(id: string, edited: string, original: string): number | undefined {
+    const { sources } = this.read();
+    const copy = copyId(sources, id, edited);
+    this.#change({ selected: id, sources: { ...sources, [copy]: edited, [id]: original } });
+    return copyOf(copy)?.number;
+  }
+
+  /** Returns the stages' results in the last check of exactly this source. */
+  checkOf(source: string): readonly StoredStage[] | undefined {
+    return this.read().checks?.[digestOf(source)];
+  }
+
+  /** Stores the results of a check, and forgets those of sources that no program has any more. */
+  recordCheck(source: string, stages: readonly StoredStage[]): void {
+    const { sources, checks = {} } = this.read();
+    const current = new Set(Object.values(sources).map((each) => `${digestOf(each)}`));
+    const kept = Object.fromEntries(Object.entries(checks).filter(([digest]) => current.has(digest)));
+    const results = stages.map(({ stage, passed, isSafeAndLive, runs }) => ({ stage, passed, isSafeAndLive, runs }));
+    this.#change({ checks: { ...kept, [digestOf(source)]: results } });
   }
 
   /** Stores nothing until there is a program to return to, so that looking at an exercise does not count as work. */

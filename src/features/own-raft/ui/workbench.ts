@@ -5,7 +5,7 @@ import { currentRoute } from '#page/route.ts';
 import { useWorkStore, workStore } from '#page/work/store.ts';
 import { possibilityOf, type Scenario } from '#scenario';
 import type { Session } from '#session';
-import { type ClusterSetup, DEFAULT_SETUP, finish, type GivenLogs, mixText } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP, type GivenLogs } from '#sim';
 import { openRun } from '#ui/kit/run.ts';
 import type { CheckFailure, CheckOptions, CheckProgress, CheckReport, Retry } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, paperCluster, ruleChangeOf } from '../core/paper/changes.ts';
@@ -18,7 +18,7 @@ import { checkInSandbox, clusterForProgram, SandboxError, type SandboxFailure, s
 import { problemsOf } from '../view/checklist.ts';
 import { firstDifference, noteOfChange, scenesOfChange } from '../view/difference.ts';
 import type { OwnCatalogue } from '../view/verdict-text.ts';
-import { copyOf, type Programs, StoredPrograms } from './stored-programs.ts';
+import { copyOf, digestOf, type Programs, StoredPrograms, type StoredStage } from './stored-programs.ts';
 
 export const OWN = 'own';
 /** The built-in program of `algorithm: paper`, as a draft to change. */
@@ -54,8 +54,6 @@ export interface Attempt {
   readonly progress?: CheckProgress | undefined;
   readonly problem?: SandboxFailure;
   readonly hasPassed?: boolean;
-  /** True once the commands of a recorded run have been repeated with this source. */
-  readonly hasRepeated?: boolean;
   /** Present if the check started from given logs: whether the unchanged rules can reach them. */
   readonly givenLogs?: 'possible' | 'impossible' | 'unknown';
 }
@@ -70,6 +68,8 @@ interface Workbench {
   readonly lastCheck: Attempt | undefined;
   /** The user has asked for snapshots, and so for the sixth stage. */
   readonly wantsSnapshots: boolean;
+  /** The user wants a changed rule to start from the given logs on the stage. */
+  readonly startsFromGiven: boolean;
   /** The line that the editor should move to; a new object for each request. */
   readonly target: { readonly line: number } | undefined;
 }
@@ -80,6 +80,7 @@ export const useWorkbench = create<Workbench>(() => ({
   selected: firstSelected(),
   linked: {},
   wantsSnapshots: false,
+  startsFromGiven: false,
   attempt: undefined,
   lastCheck: undefined,
   target: undefined,
@@ -114,6 +115,12 @@ export function useSelectedSource(): string {
   return useWorkbench((state) => selectedSource(state));
 }
 
+/** Returns the stored results of the editor's source. A changed rule is checked differently, so it has none. */
+export function useStoredStages(): readonly StoredStage[] | undefined {
+  const source = useSelectedSource();
+  return useWorkbench(({ selected }) => isPaperVariant(selected)) ? undefined : programs.checkOf(source);
+}
+
 export function edit(source: string): void {
   programs.edit(useWorkbench.getState().selected, source);
 }
@@ -131,10 +138,6 @@ function usesSnapshots(id: string, source: string): boolean {
 
 export function showLine(line: number): void {
   useWorkbench.setState({ target: { line } });
-}
-
-function digestOf(source: string): number {
-  return finish(mixText(0, source)) >>> 0;
 }
 
 /** Returns the source that made a run, if this page knows it. */
@@ -218,7 +221,7 @@ interface RunOptions {
 
 /** Puts the selected program on three nodes and plays, or repeats a recorded run with it. */
 export function run(session: Session, { recorded, step, given }: RunOptions): Promise<void> {
-  return attempt(session, async ({ id, source }, update, signal) => {
+  return attempt(session, async ({ id, source }, _update, signal) => {
     const snapshots = usesSnapshots(id, source);
     const plain: ClusterSetup = isPaperVariant(id) ? paperCluster(given, snapshots) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
     const fresh = snapshots ? { ...plain, snapshots, snapshotEvery: SNAPSHOT_EVERY } : plain;
@@ -235,7 +238,6 @@ export function run(session: Session, { recorded, step, given }: RunOptions): Pr
     if (code?.digest !== digestOf(source)) return;
     programsOfRuns.set(code, { id, source });
     if (recorded === undefined) session.play();
-    else update({ hasRepeated: true });
   });
 }
 
@@ -259,6 +261,7 @@ export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): 
     if (given !== undefined) update({ givenLogs: possibilityOf(given, SEARCH_BUDGET, 'paper').verdict });
     if (signal.aborted) return;
     useWorkbench.setState((state) => ({ lastCheck: state.attempt }));
+    if (!isPaperVariant(id) && id in programs.read().sources) programs.recordCheck(source, report.stages);
     const fault = faults.at(-1);
     if (fault === undefined) retries.delete(start);
     else retries.set(start, fault.retry);

@@ -5,7 +5,7 @@ import { isKeyOf, type OwnCatalogue, type Verdict, type VerdictText, verdictText
 
 export const STAGES = [1, 2, 3, 4, 5, 6] as const;
 
-export function stageState(result: StageResult | undefined): 'waiting' | 'passed' | 'departs' | 'failed' {
+export function stageState(result: Pick<StageResult, 'passed' | 'isSafeAndLive'> | undefined): 'waiting' | 'passed' | 'departs' | 'failed' {
   if (result === undefined) return 'waiting';
   if (result.passed) return 'passed';
   return result.isSafeAndLive ? 'departs' : 'failed';
