@@ -302,14 +302,19 @@ test('the page takes a class archive with an oversized project, and a lone Word 
   await expect(region(page, 'Not counted')).toContainText('class.zip/bob/project.zip');
 });
 
-test('a score whose name fits a classmate waits for the lecturer’s choice', async ({ page }) => {
+test('a score whose student is not certain waits for the lecturer’s confirmation', async ({ page }) => {
   await new ClusterPage(page).open('', 'remembered');
   const result = JSON.stringify({ ...JSON.parse(golden('result-v1.json')), name: 'Bo T. Chen' });
   const list = 'Id,Name\ns1234,Ada Byron\ns1235,Bo Chen\n';
   await letAllFall(page, { 'a.json': golden('assignment-v1.json'), 'r.json': result, 'list.csv': list });
-  await expect(region(page, 'To check')).toContainText('“Bo T. Chen” suggests Bo Chen (s1235)', { timeout: 60_000 });
+  const student = page.getByRole('combobox', { name: 'Student for Bo T. Chen (s1234)' });
+  await expect(region(page, 'Whose results are these?')).toContainText('Only the id fits.', { timeout: 60_000 });
   await expect(button(page, 'Download with scores')).toBeHidden();
-  await page.getByRole('combobox', { name: 'Give the score to' }).selectOption('s1235');
+  await student.focus();
+  await student.selectOption({ label: 'Bo Chen (s1235)' });
+  await expectNoViolation(page, ['light', 'dark'], 'held results', 'main');
+  await button(page, 'Confirm 1 ticked result').click();
+  await page.reload();
   expect(await download(page, 'Download with scores')).toMatch(/Ada Byron,\ns1235,Bo Chen,\d+\n/);
 });
 

@@ -27,6 +27,16 @@ async function fill(list, results, ...options) {
   return { ...outcome, written: existsSync(out) ? readFileSync(out, 'latin1') : undefined };
 }
 
+const confirming = (text) => ['--confirm', join(folderWith({ 'confirm.csv': text }), 'confirm.csv')];
+
+const printedPairs = (out) => /^student,name,row\n.*?\n$/ms.exec(out)?.[0];
+
+/** Confirms the likely rows as they are printed. */
+async function fillConfirmed(list, results, ...options) {
+  const pairs = printedPairs((await fill(list, results, ...options)).out);
+  return fill(list, results, ...options, ...confirming(pairs));
+}
+
 const CANVAS = [
   '\xef\xbb\xbfStudent,ID,SIS User ID,SIS Login ID,Section,Quiz (77),Current Score',
   ',,,,,Manual Posting,',
@@ -36,7 +46,11 @@ const CANVAS = [
   '"Doe, Cy",103,009,cy,A,EX,',
   '"Roe, Di",104,010,di,A,,',
 ];
-const CANVAS_RESULTS = { 'lovelaceada_101_5_r.json': ['007', 3], 'byronbob_LATE_102_6_r.json': ['007', 1], 'mailed.json': ['DI', 2] };
+const CANVAS_RESULTS = {
+  'lovelaceada_101_5_r.json': ['007', 3],
+  'byronbob_LATE_102_6_r.json': ['007', 1],
+  'mailed.json': ['DI', 2, 'Di Roe'],
+};
 
 test('Canvas gets a new column with its points possible, by the user id in the file names', async () => {
   const { written, out } = await fill(`${CANVAS.join('\n')}\n`, CANVAS_RESULTS);
@@ -53,31 +67,42 @@ test('--column fills an existing Canvas column, scaled to its points, and leaves
 
 test.each(['0', '0.00'])('an existing grade of %s is kept and listed', async (zero) => {
   const list = `id,Quiz\n007,${zero}\n`;
-  const { written, out } = await fill(list, { 'r.json': ['007', 2] }, '--column', 'Quiz');
+  const { written, out } = await fillConfirmed(list, { 'r.json': ['007', 2] }, '--column', 'Quiz');
   expect(written).toBe(list);
   expect(out).toContain(`The class list has “${zero}”, and the result gives 2.`);
 });
 
-test('a file name and a typed id of different students list both, and fill neither cell', async () => {
-  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { '008.json': ['007', 2], 'r.json': ['009', 1, 'Cy'] });
-  expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
-  expect(out).toMatch(/To check.*suggests Bob \(008\)\. The typed id 007 belongs to Ada \(007\)/s);
+const CHINESE = Buffer.from('ID,Name\n0101,李伟\n0102,王芳\n0103,陈波\n');
+const PINYIN = { a: ['0101', 3, '李伟'], b: ['0102', 2, 'Chen, Bo'], c: ['9999', 1, '=1+1'] };
+const scoresIn = ({ written }) =>
+  written
+    .split('\n')
+    .slice(1, 4)
+    .map((line) => line.split(',')[2]);
+
+test('held pairs are printed as CSV and as JSON, and fill no cell', async () => {
+  const outcome = await fill(CHINESE, PINYIN);
+  expect([outcome.code, scoresIn(outcome)]).toEqual([0, ['3', '', '']]);
+  expect(printedPairs(outcome.out)).toBe(`student,name,row\n'0102,"Chen, Bo",'0102\n9999,'=1+1,\n`);
+  expect(outcome.out).toContain('until you confirm 王芳 (0102). Only the id fits.');
+  expect(outcome.out).toContain('2 cells get no score, and 2 results still need your confirmation.');
+  expect(JSON.parse((await fill(CHINESE, PINYIN, '--json')).out).held).toEqual([
+    { student: '0102', name: 'Chen, Bo', row: '0102' },
+    { student: '9999', name: '=1+1', row: '' },
+  ]);
+});
+
+test('--confirm fills the confirmed rows, and skips the pairs of other assignments', async () => {
+  const pairs = `student,name,row\n'0102,"Chen, Bo",0103\n9999,'=1+1,\n0104,Zhao Min,0104\n`;
+  expect(scoresIn(await fill(CHINESE, PINYIN, ...confirming(pairs)))).toEqual(['3', '', '2']);
 });
 
 test.each([
-  ['007-result-Week-3.json', 'Bob'],
-  ['007-result-Week-3 - Bob.json', ''],
-])('a classmate’s id in %s with the typed name %j fills neither cell', async (file, name) => {
-  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { [file]: ['007', 2, name], 'r.json': ['009', 1, 'Cy'] });
-  expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
-  expect(out).toMatch(/To check.*suggests Bob \(008\)\. The typed id 007 belongs to Ada \(007\)/s);
-});
-
-test('a name that is not in the list is shown, and confirms nothing', async () => {
-  const results = { '007-result-Week-3.json': ['007', 2, 'Bobby'], '009-result-Week-3.json': ['009', 1, 'cy doe'] };
-  const { out } = await fill('id,name\n007,Ada\n009,"Doe, Cy"\n', results);
-  expect(out).toMatch(/Ada, who typed “Bobby”\n.*Doe, Cy\n/);
-  expect(out).toContain('1 score rests on a typed id alone.');
+  ['0102,Chen Bo,0103\n', 'The first line must name the columns student,name,row.'],
+  ['student,name,row\n9999,=1+1,0104\n', 'Line 2: the class list has no student “0104”.'],
+  ['student,name,row\n9999,=1+1,0102\n9999,=1+1,0103\n', 'Line 3: an earlier line gives this id and name another row.'],
+])('--confirm refuses %j', async (pairs, cause) => {
+  expect(await fill(CHINESE, PINYIN, ...confirming(pairs))).toMatchObject({ code: 2, written: undefined, errors: `--confirm: ${cause}` });
 });
 
 const moodle = (grades, text = '') =>
@@ -94,6 +119,11 @@ test('a translated Moodle worksheet is matched by participant, and scaled to its
   expect(out).not.toContain('To check');
 });
 
+test('a row of Moodle is not confirmed by its participant number, which the next assignment changes', async () => {
+  const { out } = await fill(moodle(['', '']), { 'mail.json': ['s1', 3, 'Ada'] });
+  expect(printedPairs(out)).toBe('student,name,row\ns1,Ada,ada@example.org\n');
+});
+
 test("a result in a worksheet's online text belongs to its row", async () => {
   const text = `"<p>${await documentFragment(resultOf('s2', 3))}</p>"`;
   expect((await fill(moodle(['', ''], text), {})).written).toBe(moodle(['', '100'], text));
@@ -106,19 +136,12 @@ test.each([
   ['one column', 'id\n007\n', 'id,Week 3\n007,2\n'],
   ['short rows', 'Id,Name,Group\n007,Ada\n', 'Id,Name,Group,Week 3\n007,Ada,,2\n'],
 ])('a class list with %s keeps its bytes', async (_name, list, expected) => {
-  expect((await fill(list, { 'r.json': ['007', 2] })).written).toBe(expected);
+  expect((await fillConfirmed(list, { 'r.json': ['007', 2] })).written).toBe(expected);
 });
 
 test('a class list in UTF-16 stays in UTF-16', async () => {
-  const { written } = await fill(Buffer.from('\ufeff姓名\t学号\r\n张伟\t007\r\n', 'utf16le'), { 'r.json': ['007', 2] });
+  const { written } = await fillConfirmed(Buffer.from('\ufeff姓名\t学号\r\n张伟\t007\r\n', 'utf16le'), { 'r.json': ['007', 2] });
   expect(Buffer.from(written, 'latin1').toString('utf16le')).toBe('\ufeff姓名\t学号\tWeek 3\r\n张伟\t007\t2\r\n');
-});
-
-test("in a plain list, the archive's name decides between two who typed one id", async () => {
-  const results = { 'Ada Byron_1_assignsubmission_file/r': ['007', 1], 'Cy Doe_2_assignsubmission_file/r': ['007', 3] };
-  const { written, out } = await fill('Name,Id\n"Byron, Ada",007\n"Doe, Cy",008\n', results);
-  expect(written).toBe('Name,Id,Week 3\n"Byron, Ada",007,1\n"Doe, Cy",008,\n');
-  expect(out).toMatch(/Cy Doe \(007\): .*The score is not filled in\./);
 });
 
 test('an ambiguous id column is asked for', async () => {
@@ -127,7 +150,7 @@ test('an ambiguous id column is asked for', async () => {
     code: 2,
     errors: expect.stringContaining('Seat, Id. Choose one. Use --id-column.'),
   });
-  expect((await fill(list, { r: ['1', 3] }, '--id-column', 'id')).written).toBe('Seat,Id,Week 3\n1,2,\n2,1,3\n');
+  expect((await fillConfirmed(list, { r: ['1', 3] }, '--id-column', 'id')).written).toBe('Seat,Id,Week 3\n1,2,\n2,1,3\n');
 });
 
 test.each([
@@ -150,7 +173,8 @@ test.each([
 });
 
 test('--prefer and --drop change the score', async () => {
-  const scoreWith = async (...options) => (await fill('Id\n007\n', { first: ['007', 1], second: ['007', 3] }, ...options)).written.at(-2);
+  const scoreWith = async (...options) =>
+    (await fillConfirmed('Id\n007\n', { first: ['007', 1], second: ['007', 3] }, ...options)).written.at(-2);
   expect([await scoreWith(), await scoreWith('--prefer', 'first'), await scoreWith('--drop', '1.1')]).toEqual(['3', '1', '2']);
 });
 
@@ -161,7 +185,7 @@ test('--csv does not replace the gradebook', async () => {
 });
 
 test('a different grade is kept and listed with both values, and an equal one is not', async () => {
-  const results = { 'doecy_LATE_103_5_r.json': ['009', 3], 'bob.json': ['bob', 1], 'ada.json': ['ada', 3] };
+  const results = { 'doecy_LATE_103_5_r.json': ['009', 3], 'bob.json': ['bob', 1, 'Bob Byron'], 'ada.json': ['ada', 3, 'Ada Lovelace'] };
   const list = CANVAS.join('\n').replace('ada,A,', 'ada,A,10.00');
   const { written, out } = await fill(list, results, '--column', 'Quiz');
   expect(written).toBe(list);
@@ -190,7 +214,7 @@ test.each([
   ['id,Lab (30 pts)\ncy,\n', ['--column', '2', '--out-of', '1.5'], 'id,Lab (30 pts)\ncy,1\n'],
   ['sep=;\r\nid;name\r\ncy;Cy\r\n', [], 'sep=;\r\nid;name;Week 3\r\ncy;Cy;2\r\n'],
 ])('%j with %j gets the right scale and layout', async (list, options, expected) => {
-  expect((await fill(list, { 'r.json': ['cy', 2] }, ...options)).written).toBe(expected);
+  expect((await fillConfirmed(list, { 'r.json': ['cy', 2] }, ...options)).written).toBe(expected);
 });
 
 test.each([
@@ -203,7 +227,7 @@ test.each([
 });
 
 test('empty rows do not count towards the limit on rows', async () => {
-  const results = { 'r.json': ['cy', 2] };
+  const results = { 'r.json': ['cy', 2, 'Cy'] };
   expect((await fill(`id,name\n${',\n'.repeat(60_000)}cy,Cy`, results)).written.slice(-10)).toBe('\n,\ncy,Cy,2');
   expect((await fill(`id,name\n${'a,b\n'.repeat(60_000)}cy,Cy`, results)).errors).toContain('limit of 50,000 rows');
 });
@@ -233,7 +257,7 @@ test.each([
     'Student;ID;SIS User ID;Section;Quiz;Week 3\nPoints Possible;;;;10,00;7,5\nAda;7;101;A;;2,5\n',
   ],
 ])("scores follow the list's decimal mark: %s", async (_, list, options, filled) => {
-  expect((await fill(list, { 'r.json': ['101', 1] }, '--out-of', '7.5', ...options)).written).toBe(filled);
+  expect((await fillConfirmed(list, { 'r.json': ['101', 1] }, '--out-of', '7.5', ...options)).written).toBe(filled);
 });
 
 test.each([

@@ -11,6 +11,7 @@ import {
   shownName,
   taskTitle,
 } from '#features/homework/view/index.ts';
+import { heldCsv, heldPairs } from './grade-confirm.ts';
 
 export interface Grading {
   readonly book: Gradebook;
@@ -20,6 +21,7 @@ export interface Grading {
 
 const { homework: WORDS } = HOMEWORK_WORDS.en;
 const BAR_WIDTH = 20;
+const CONFIRM = 'To confirm: save these lines in a file, check or fill in each row, and pass the file to --confirm';
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '-' } as const;
 
 export function summaryOf({ book, returned }: Grading, base: string): object {
@@ -54,6 +56,7 @@ export function summaryOf({ book, returned }: Grading, base: string): object {
       ...(note.kind === 'different-grade' && { existing: note.existing, computed: note.computed, replaced: note.isReplaced }),
     })),
     ...(returned && {
+      held: heldPairs(book, returned.list),
       gradebook: {
         system: returned.list.system,
         column: returned.column,
@@ -99,6 +102,7 @@ export function remarksOf({ book, returned }: Grading): readonly string[] {
       classList.missing,
       book.missing.map(({ id, name, reason }) => `  ${notes.who(name, id)}: ${classList[reason]}`),
     ),
+    ...part(CONFIRM, returned && book.held.length > 0 ? heldCsv(heldPairs(book, returned.list)) : []),
     ...book.assignmentFiles.map(grade.assignmentFile),
     ...(book.dropped.length === 0 ? [] : [grade.dropped(book.dropped)]),
     ...(carried === 0 ? [] : [grade.fromVersions(carried)]),

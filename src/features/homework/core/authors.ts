@@ -1,12 +1,40 @@
-/** Tells apart the authors of files that have the same typed id, by the names that they typed. */
+/** Groups files by their authors where there is no class list. */
+import { studentKey } from './documents.ts';
 import type { Submission } from './entry.ts';
-import { containsName } from './name-index.ts';
+import { containsName } from './names.ts';
+import { type Submitter, type Submitters, submitterKey, submittersIn } from './submitter.ts';
+
+export interface Author {
+  /** The student to whom the course system attributes the files. */
+  readonly submitter: Submitter | undefined;
+  readonly files: readonly Submission[];
+}
+
+/** A file from outside the course system's archive joins the only submitter who typed its id, unless its name is another. */
+export function authorsOf(files: readonly Submission[], submitters: Submitters): readonly Author[] {
+  const uploaders = new Map(files.map((file) => [file, submitters.of(file.source)]));
+  const isUploaded = (file: Submission): boolean => uploaders.get(file) !== undefined;
+  const uploadsById = Map.groupBy(files.filter(isUploaded), ({ student }) => studentKey(student));
+  const ownerOf = (file: Submission): Submitter | undefined => {
+    // A rejected reading of the name may still be right, and then the file is not another submitter's.
+    if (isUploaded(file) || submittersIn(file.source).some(({ isLikely }) => isLikely)) return uploaders.get(file);
+    const owners = uploadsById.get(studentKey(file.student))?.flatMap((upload) => uploaders.get(upload) ?? []) ?? [];
+    return new Set(owners.map(submitterKey)).size === 1 ? owners[0] : undefined;
+  };
+  const groups = Map.groupBy(files, (file) => {
+    const owner = ownerOf(file);
+    return owner === undefined ? studentKey(file.student) : submitterKey(owner);
+  });
+  return [...groups.values()]
+    .flatMap((group) => byName(group, isUploaded))
+    .map((own) => ({ files: own, submitter: own.map((file) => uploaders.get(file)).find(Boolean) }));
+}
 
 /**
  * Divides files by author. Two names are one author's if one contains the words of the other. A file whose name fits several authors,
  * such as one without a name, joins none of them. `isOwners` marks the files that are known to be from the student who has the id.
  */
-export function byAuthor(files: readonly Submission[], isOwners: (file: Submission) => boolean): readonly (readonly Submission[])[] {
+function byName(files: readonly Submission[], isOwners: (file: Submission) => boolean): readonly (readonly Submission[])[] {
   const owners = files.filter(isOwners);
   const others = files.filter((file) => !owners.includes(file));
   const isPartOfLonger = (name: string): boolean => files.some((file) => containsName(file.name, name) && !containsName(name, file.name));

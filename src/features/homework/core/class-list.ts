@@ -1,7 +1,7 @@
 /** Recognises an export of Canvas, Moodle, Blackboard or Brightspace, or another class list, and finds its students. */
 import { studentKey } from './documents.ts';
 import { guessName, listOfNames, nameAt, nameColumnsOf, possibleNameColumns, withIds } from './name-columns.ts';
-import { isSameName } from './name-index.ts';
+import { isSameName } from './names.ts';
 import { type Cell, range, readTable, type Table, type TableFile, type TableProblem, textAt } from './table.ts';
 
 export type ListProblem =
@@ -50,8 +50,6 @@ export interface ClassList {
   readonly students: readonly ListedStudent[];
   /** True for a Moodle worksheet with hidden identities. Each `name` is then the participant's number. */
   readonly isAnonymous?: boolean;
-  /** No heading identifies a column of names, so each `name` is a guess, and may be any other text of the row. */
-  readonly hasGuessedNames?: boolean;
   /** The columns in which typed ids are looked up; none in a list of names. */
   readonly idColumns: readonly number[];
   /** The columns before this one describe the student. */
@@ -99,20 +97,20 @@ export function requireColumn(header: Row, name: string): number {
 }
 
 /**
- * The columns of a plain list are found by `typedIds`, the ids in the results, or else by `mentions`, their typed names and paths.
+ * The columns of a plain list are found by `typedIds`, the ids in the results, or else by `typedNames`.
  * Throws ClassListError.
  */
 export function readClassList(
   file: TableFile,
   typedIds: readonly string[],
   { idColumn }: ListChoices = {},
-  mentions: readonly string[] = [],
+  typedNames: readonly string[] = [],
 ): ClassList {
   const table = readTable(file);
   if ('code' in table) throw new ClassListError(table);
   const exported = canvasList(table) ?? vendorList(table) ?? moodleList(table);
   if (exported === undefined) {
-    const list = plainList(table, typedIds, idColumn, mentions);
+    const list = plainList(table, typedIds, idColumn, typedNames);
     if (isAlteredExport(list)) throw new ClassListError({ code: 'altered-export' });
     return list;
   }
@@ -255,7 +253,7 @@ function isSummary(row: Row): boolean {
   return words.length === 1 && SUMMARY_LABEL.test(textAt(words, 0)) && row.find(({ text }) => text !== '') === words[0];
 }
 
-function plainList(table: Table, typedIds: readonly string[], chosen: string | undefined, mentions: readonly string[]): ClassList {
+function plainList(table: Table, typedIds: readonly string[], chosen: string | undefined, typedNames: readonly string[]): ClassList {
   const rows = table.rows.filter((row) => filledCells(row) > 0);
   const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
   const typed = [...new Set(typedIds.map(studentKey))];
@@ -268,7 +266,7 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
   const matched = matches[best]?.filter((row) => row !== undefined) ?? [];
   if (matched.length === 0) {
     const code = causeOfNoMatch(table, rows);
-    const byName = code === 'no-ids' && chosen === undefined ? listOfNames(table, rows, mentions) : undefined;
+    const byName = code === 'no-ids' && chosen === undefined ? listOfNames(table, rows, typedNames) : undefined;
     if (byName === undefined) throw new ClassListError({ code });
     return byName;
   }
@@ -297,5 +295,5 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
     .filter((row) => (textAt(row, id) === '' ? nameAt(row, names) !== '' : textAt(row, id) !== textAt(header, id)));
   const guesses = hasGuessedNames ? possibleNameColumns(body, header, id) : [];
   const students = body.map((row) => ({ row, id: textAt(row, id), name: hasGuessedNames ? guessName(row, guesses) : nameAt(row, names) }));
-  return { system: 'other', table, header, students: withIds(students, header), hasGuessedNames, idColumns: [id], firstScoreColumn: 0 };
+  return { system: 'other', table, header, students: withIds(students, header), idColumns: [id], firstScoreColumn: 0 };
 }

@@ -13,11 +13,14 @@ async function graded(label) {
   return new Gradebook(sheet, entries, {}, classListFor(entries, files.at(-1).table, {}));
 }
 
-test.each(['Student', '学生'])('twelve results labelled “%s” get various scores, and one needs a decision', async (label) => {
+test.each(['Student', '学生'])('twelve results labelled “%s” get various scores, and two need a decision', async (label) => {
   const book = await graded(label);
-  expect(book.listed.size).toBe(12);
+  expect(book.listed.size).toBe(11);
   expect(new Set(book.results.map(({ score }) => score)).size).toBeGreaterThan(2);
-  expect(book.notes.map(({ kind, result }) => [kind, result.name])).toEqual([['conflict', `${label} 4`]]);
+  expect(book.notes.map(({ kind, result }) => [kind, result.name])).toEqual([
+    ['conflict', `${label} 4`],
+    ['held', `${label} 9`],
+  ]);
 });
 
 test('the questions are ranked by the points that the class lost on them', async () => {

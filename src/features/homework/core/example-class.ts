@@ -10,6 +10,8 @@ const CHANGED_RULES: readonly string[] = ['longer-log-wins', 'unanimous-election
 const STUDENTS = 12;
 /** This student hands in two results that contradict each other, so that the lecturer has something to decide. */
 const HANDS_IN_TWICE = 4;
+/** This student mistypes their id, so that the lecturer has a row to confirm. */
+const MISTYPES_ID = 9;
 /** The percentage of wrong answers to each item of the assignment. */
 const ERROR_RATES = [20, 55, 25, 35];
 
@@ -31,8 +33,9 @@ function answerTo(sheet: Worksheet, task: Task, student: string, isRight: boolea
 /** Returns the results and the class list. `sheet` is that of the example's assignment, and `nameOf` labels the students from 1. */
 export function exampleFiles(sheet: Worksheet, nameOf: (number: number) => string): readonly Received[] {
   const random = new Random(sheet.assignment.seed, 1);
+  const idOf = (number: number): string => `s${100 + number}`;
   const resultOf = (number: number): Result => {
-    const result = emptyResult(sheet, `s${100 + number}`, nameOf(number));
+    const result = emptyResult(sheet, number === MISTYPES_ID ? `s${number}01` : idOf(number), nameOf(number));
     const answers = sheet.sections.flatMap(({ tasks }, item) =>
       tasks.map((task) => [task.key, answerTo(sheet, task, result.student, random.below(100) >= (ERROR_RATES[item] ?? 0))]),
     );
@@ -43,7 +46,7 @@ export function exampleFiles(sheet: Worksheet, nameOf: (number: number) => strin
     source: `${result.student}${suffix}.json`,
   });
   const results = Array.from({ length: STUDENTS }, (_, at) => resultOf(at + 1));
-  const list = ['Id,Name', ...results.map(({ student, name }) => `${student},${name}`)].join('\n');
+  const list = ['Id,Name', ...results.map(({ name }, at) => `${idOf(at + 1)},${name}`)].join('\n');
   return [
     ...results.map((result) => fileOf(result, '')),
     fileOf(resultOf(HANDS_IN_TWICE), '-again'),

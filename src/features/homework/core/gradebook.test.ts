@@ -2,14 +2,12 @@ import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { sourceOf } from '#input';
-import { readClassList } from './class-list.ts';
 import { CONTAINERS } from './containers.testkit.ts';
 import { documentFragment, writeDocument } from './documents.ts';
 import { entryOf } from './entry.ts';
 import { Gradebook } from './gradebook.ts';
 import { SAMPLE, sheetOf } from './homework.testkit.ts';
 import { receivedIn } from './intake.ts';
-import { resultKey } from './roster.ts';
 import { emptyResult } from './worksheet.ts';
 
 const change = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?tab=own-raft' };
@@ -26,11 +24,11 @@ const zipOf = (files) => zipSync(Object.fromEntries(files.map(([name, content]) 
 const file = (name, student, answers) => [name, writeDocument(resultOf(student, answers))];
 const scoresOf = ({ results }) => results.map(({ student, score }) => `${student} ${score}`);
 
-async function grade(files, decisions, list) {
+async function grade(files, decisions) {
   const entries = [];
   for await (const received of receivedIn(files.map(([name, content]) => sourceOf(name, content))))
     entries.push(await entryOf(sheet, received));
-  return new Gradebook(sheet, entries, decisions, list);
+  return new Gradebook(sheet, entries, decisions);
 }
 
 async function packed(name, container, result, isCut = false) {
@@ -102,19 +100,6 @@ test.each([
     ['12', 0],
   ]);
   expect(book.notes.map(({ kind }) => kind)).toEqual(['shared-id', 'shared-id', ...(bob.includes('LATE') ? ['late'] : [])]);
-});
-
-test('the lecturer can give a result with a mistyped id to a student who has none', async () => {
-  const files = [file('a', 's1', 'rrr'), file('b', 's22', 'r--')];
-  const list = readClassList(strToU8('id\ns1\ns2\n'), ['s1', 's22'], {});
-  const { notes } = await grade(files, {}, list);
-  expect(notes).toMatchObject([{ kind: 'not-listed' }]);
-  const rowsWith = async (id) => {
-    const { listed } = await grade(files, { assigned: { [resultKey(notes[0].result)]: id } }, list);
-    return [...listed].map(([row, { score }]) => `${row.id} ${score}`);
-  };
-  expect(await rowsWith('s2')).toEqual(['s1 3', 's2 1']);
-  expect(await rowsWith('s1')).toEqual(['s1 3']);
 });
 
 test('ordinary names with numbers are not taken for those of Canvas', async () => {

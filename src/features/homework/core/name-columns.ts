@@ -1,6 +1,6 @@
 /** Finds the students' names and other ids in a plain class list, and reads a list that has only those. */
 import type { ClassList, ListedStudent } from './class-list.ts';
-import { NameIndex } from './name-index.ts';
+import { nameIndex } from './names.ts';
 import { type Cell, range, type Table, textAt } from './table.ts';
 
 type Row = readonly Cell[];
@@ -57,8 +57,8 @@ export function withIds(students: readonly ListedStudent[], header: Row | undefi
   });
 }
 
-/** Reads a list that has none of the typed ids. Returns undefined if it has none of the mentioned names either. */
-export function listOfNames(table: Table, rows: readonly Row[], mentions: readonly string[]): ClassList | undefined {
+/** Reads a list that has none of the typed ids. Returns undefined if neither a heading nor a typed name shows a column of names. */
+export function listOfNames(table: Table, rows: readonly Row[], typedNames: readonly string[]): ClassList | undefined {
   const header = rows.find((row) => row.some(({ text }) => NAME_HEADING.test(text) || /^(?:students?|学生)$/i.test(text)));
   const body = rows.slice(header === undefined ? 0 : rows.indexOf(header) + 1);
   const headed = nameColumnsOf(header);
@@ -66,13 +66,14 @@ export function listOfNames(table: Table, rows: readonly Row[], mentions: readon
   const hasWords = (column: number): boolean => body.some((row) => /\p{L}{2}|\p{Script=Han}/u.test(textAt(row, column)));
   const readings = (headed.length > 0 ? [headed] : guesses.filter((columns) => columns.every(hasWords))).map((columns) => {
     const students = body.map((row) => ({ row, id: '', name: nameAt(row, columns) })).filter(({ name }) => /\p{L}/u.test(name));
-    const names = new NameIndex(students);
-    const isFound = (text: string): boolean => names.mentionsIn(text).length > 0 || (headed.length > 0 && names.named(text).length > 0);
-    return { columns, students, found: mentions.filter(isFound).length };
+    const withName = nameIndex(students);
+    return { columns, students, found: typedNames.filter((name) => withName(name).length > 0).length };
   });
-  // A first name alone occurs wherever the full name does, and in more places. So two columns are tried before one.
+  // Some students type only a first name, which a single column has too. So two columns are tried before one.
   const most = Math.max(...readings.map(({ found }) => found));
-  const best = readings.find(({ found }) => found > 0 && 2 * found >= most);
+  // Beside a column of other ids, names that nobody typed suggest the list of another class.
+  const isOnlyNames = headed.length > 0 && !header?.some(({ text }) => /\bid\b|学号/i.test(text));
+  const best = readings.find(({ found }) => (found > 0 || isOnlyNames) && 2 * found >= most);
   if (best === undefined) return undefined;
   const firstScoreColumn = Math.max(...best.columns) + 1;
   return { system: 'other', table, header, students: withIds(best.students, header), idColumns: [], firstScoreColumn };

@@ -27,6 +27,7 @@ export function ClassListCard({
   const all = useWords(HOMEWORK_WORDS).homework;
   const { classList: words } = all;
   const chooseTarget = (change: GradingChoices): void => onChoose({ ...change, outOf: undefined, replaced: undefined });
+  const absent = book.missing.filter(({ reason }) => reason !== 'unassigned');
   const idColumns = problem?.code === 'ambiguous-ids' ? problem.columns : [choices.idColumn ?? []].flat();
   const [, stem = '', extension = 'csv'] = /([^/]*)\.([ct]sv|xls|txt)[^/]*$/i.exec(table ?? '') ?? [];
   return (
@@ -71,7 +72,7 @@ export function ClassListCard({
       </Row>
       {problem !== undefined && <Alert>{listProblemText(all, problem)}</Alert>}
       {list !== undefined && filled !== undefined && <p>{filledLines(all, list, filled).join(' ')}</p>}
-      {book.missing.length > 0 && <Missing students={book.missing} />}
+      {absent.length > 0 && <Missing students={absent} />}
     </Section>
   );
 }

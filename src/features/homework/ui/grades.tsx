@@ -5,7 +5,7 @@ import { pageAddress } from '#page/address.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { Card, Cards, Field, Note, Row, Section } from '#ui/kit/pages.ts';
 import { useText } from '#ui/session-context.tsx';
-import { type Decisions, type Gradebook, type GradeDifference, type Note as GradeNote, type Mark, resultKey } from '../core/index.ts';
+import type { Decisions, Gradebook, GradeDifference, Note as GradeNote, Mark } from '../core/index.ts';
 import { mostMissed } from '../core/missed-questions.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerLabel, changedQuestionLines, isAboutQuestion, noteText, rejectionText, shownName, taskTitle } from '../view/index.ts';
@@ -139,7 +139,9 @@ interface NotesProps extends DecisionProps {
 }
 
 export function Notes({ book, differences, decisions, onChoose }: NotesProps & DifferencesProps): ReactNode {
-  const notes = book.notes.filter((note) => !isAboutQuestion(note)).sort((a, b) => Number(needsDecision(b)) - Number(needsDecision(a)));
+  const notes = book.notes
+    .filter((note) => !isAboutQuestion(note) && !isAboutRow(note))
+    .sort((a, b) => Number(needsDecision(b)) - Number(needsDecision(a)));
   const { preferred = [] } = decisions;
   const all = useWords(HOMEWORK_WORDS).homework;
   const { notes: words } = all;
@@ -154,9 +156,8 @@ export function Notes({ book, differences, decisions, onChoose }: NotesProps & D
           const { source, conflict = [] } = note.result;
           const others = preferred.filter((each) => !conflict.some((version) => version.source === each));
           return (
-            <li key={`${conflict[0]?.source ?? source} ${needsRow(note) || note.kind} ${'key' in note && note.key}`}>
+            <li key={`${conflict[0]?.source ?? source} ${note.kind} ${'key' in note && note.key}`}>
               <strong>{words.who(shownName(all, book, note.result), book.idOf(note.result))}</strong> {noteText(all, note)}
-              {needsRow(note) && <RowChoice note={note} book={book} decisions={decisions} onChoose={onChoose} />}
               {note.kind === 'conflict' && (
                 <Row className={shared.fields}>
                   <Field label={words.choose}>
@@ -210,35 +211,10 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
   );
 }
 
-const needsRow = ({ kind }: GradeNote): boolean =>
-  ['not-listed', 'ambiguous-row', 'other-name', 'by-name', 'by-id', 'near-id', 'assigned'].includes(kind);
+/** The tables of confirmations show these notes. */
+export const isAboutRow = ({ kind }: GradeNote): boolean => kind === 'held' || kind === 'assigned' || kind === 'not-listed';
 
-const needsDecision = (note: GradeNote): boolean => needsRow(note) || note.kind === 'conflict';
-
-/** Gives a result with a mistyped id to a student of the class list who has none. */
-function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: GradeNote }): ReactNode {
-  const { notes: words } = useWords(HOMEWORK_WORDS).homework;
-  const chosen = 'row' in note && note.kind !== 'near-id' ? [note.row] : [];
-  const suggested =
-    note.kind === 'near-id' ? book.missing.filter(({ id }) => [note.row, ...note.others].some((each) => each.id === id)) : [];
-  const rows = new Map([...chosen, ...suggested, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
-  const choose = (id: string): void => onChoose({ assigned: { ...assigned, [resultKey(note.result)]: id } });
-  if (rows.size === 0) return null;
-  return (
-    <Row className={shared.fields}>
-      <Field label={words.assignTo}>
-        <select value={chosen[0]?.id ?? ''} onChange={({ target }) => choose(target.value)}>
-          <option value="">{words.nobody}</option>
-          {[...rows].map(([id, name]) => (
-            <option key={id} value={id}>
-              {words.who(name, id)}
-            </option>
-          ))}
-        </select>
-      </Field>
-    </Row>
-  );
-}
+const needsDecision = ({ kind }: GradeNote): boolean => kind === 'conflict';
 
 /** A long list scrolls, so that the scores stay close. */
 export function Findings({ children }: { readonly children: ReactNode }): ReactNode {

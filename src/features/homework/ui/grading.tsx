@@ -5,11 +5,12 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
 import { Box, Row } from '#ui/kit/pages.ts';
-import { fileName, pointsOf, type Received, type Versions, type Worksheet } from '../core/index.ts';
+import { type Confirmation, fileName, pointsOf, type Received, type Versions, type Worksheet } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
 import { ClassListCard } from './class-list.tsx';
-import { AnswerChart, Notes, Rejections, ResultsTable } from './grades.tsx';
+import { ConfirmRows } from './confirm-rows.tsx';
+import { AnswerChart, isAboutRow, Notes, Rejections, ResultsTable } from './grades.tsx';
 import { useMarking } from './grading-host.ts';
 import styles from './homework.module.css';
 import { type Outcome, outcomeOf } from './outcome.ts';
@@ -20,16 +21,21 @@ interface GradingProps {
   readonly versions: Versions | undefined;
   readonly received: readonly Received[];
   readonly choices: GradingChoices;
+  /** The confirmations of the other gradings in this browser. */
+  readonly remembered?: readonly Confirmation[];
   readonly onChoose: (change: GradingChoices) => void;
   /** Stands below the summary. */
   readonly children?: ReactNode;
 }
 
-export function Grading({ sheet, versions, received, choices, onChoose, children }: GradingProps): ReactNode {
+export function Grading({ sheet, versions, received, choices, remembered, onChoose, children }: GradingProps): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const { entries, done, isStopped, setStopped } = useMarking(sheet, versions, received);
-  const outcome = useMemo(() => sheet && entries && outcomeOf(sheet, received, entries, choices), [sheet, received, entries, choices]);
+  const outcome = useMemo(
+    () => sheet && entries && outcomeOf(sheet, received, entries, choices, remembered),
+    [sheet, received, entries, choices, remembered],
+  );
   const book = outcome?.book;
   const carried = book?.results.filter(({ changed }) => changed !== undefined).length ?? 0;
   const isUnfinished = sheet !== undefined && done < received.length;
@@ -59,14 +65,15 @@ export function Grading({ sheet, versions, received, choices, onChoose, children
 
 function Grades({ outcome, choices, onChoose }: { readonly outcome: Outcome } & Pick<GradingProps, 'choices' | 'onChoose'>): ReactNode {
   const words = useWords(HOMEWORK_WORDS).homework;
-  const { book, filled, tables } = outcome;
+  const { book, list, filled, tables } = outcome;
   const differences = filled?.differences ?? [];
   const download = (): void =>
     save(fileName([book.sheet.assignment.title || words.untitled, 'grades'], 'csv'), gradesCsv(book, pageAddress(), words), 'text/csv');
   return (
     <>
+      {list !== undefined && <ConfirmRows book={book} list={list} choices={choices} onChoose={onChoose} />}
       <div className={styles.attention}>
-        {book.notes.length + differences.length > 0 && (
+        {(differences.length > 0 || !book.notes.every(isAboutRow)) && (
           <Notes book={book} differences={differences} decisions={choices} onChoose={onChoose} />
         )}
         {book.rejected.length > 0 && <Rejections rejected={book.rejected} />}

@@ -90,6 +90,28 @@ async function outcomeFor({ received, choices }) {
   return outcomeOf(sheet, received, await Promise.all(received.map((each) => entryOf(sheet, each))), choices);
 }
 
+async function firstHeld(grading) {
+  const { book } = await outcomeFor(grading);
+  return { held: book.held, confirmation: book.confirmation(book.held[0].result, book.held[0].likely) };
+}
+
+test('stored confirmations apply, also to another grading until they are cleared', async () => {
+  const storage = new FakeStorage();
+  storage.setItem('flotilla/homework/grading/old', `${goldenFile('grading-v2-confirmed.json')}`);
+  const { book } = await outcomeFor(open(storage).read('old'));
+  expect([...book.listed].map(([{ id }, { source }]) => `${id} ${source}`)).toEqual(['1001 ann.json', '1002 sunny.json']);
+  expect(book.held).toEqual([]);
+  const gradings = open(storage);
+  expect(gradings.confirmedOutside('new')).toHaveLength(2);
+  gradings.clear('old');
+  expect(open(storage).confirmedOutside('new')).toEqual([]);
+});
+
+test('the confirmations of two tabs are combined', () => {
+  const gradingWith = (...students) => ({ received: [], choices: { confirmed: students.map((student) => ({ student, name: 'Sunny' })) } });
+  expect(GRADING.merge(gradingWith('1', '2'), gradingWith('1', '3'), gradingWith('1')).value).toEqual(gradingWith('1', '2', '3'));
+});
+
 test.each([
   ['grading-v1-windows-1252.json', 'grading-v1-windows-1252-download.csv', 'Zoë Lefèvre'],
   ['grading-v1-gbk.json', 'grading-v1-gbk-download.csv', '李娜'],
@@ -97,9 +119,10 @@ test.each([
 ])('the class list in %s keeps its matches, decisions and bytes, also after it is stored again', async (name, download, student) => {
   const stored = GRADING.codec.parse(`${goldenFile(name)}`);
   for (const grading of [stored, GRADING.codec.parse(GRADING.codec.format(stored))]) {
-    const { book, filled } = await outcomeFor(grading);
-    expect([...book.listed].map(([{ id }, { source }]) => `${id} ${source}`)).toEqual(['101 a.json', '103 c.json', '102 b.json']);
-    expect(book.notes).toMatchObject([{ kind: 'by-name', row: { name: student } }, { kind: 'assigned' }]);
+    const { held, confirmation } = await firstHeld(grading);
+    expect(held).toMatchObject([{ result: { source: 'b.json' }, likely: { name: student } }]);
+    const { book, filled } = await outcomeFor({ ...grading, choices: { ...grading.choices, confirmed: [confirmation] } });
+    expect([...book.listed].map(([{ id }, { source }]) => `${id} ${source}`).sort()).toEqual(['101 a.json', '102 b.json', '103 c.json']);
     expect(Buffer.from(filled.bytes)).toEqual(goldenFile(download));
   }
 });

@@ -9,7 +9,7 @@ const PLAIN_NUMBER = /^[1-9]\d{0,10}$/;
 const CONVERTED =
   /^(?:[\d\s.,:/%$€£()-]+(?:e[+-]?\d+|\s?[ap]m?)?|true|false|\d*[\s/-]*(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\s/,-]*\d+|\d+[\s/-]*(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*)$/i;
 
-function asText(text: string): string {
+export function asText(text: string): string {
   return CONVERTED.test(text) && !PLAIN_NUMBER.test(text) ? `'${text}` : text;
 }
 

@@ -4,6 +4,7 @@ export {
   answerLabel,
   answerText,
   changedQuestionLines,
+  evidenceText,
   explanationOf,
   filledLines,
   isAboutQuestion,
