@@ -47,3 +47,15 @@ test('the terminal of a stopped member says that its command waits for Play', as
   await transport(page).pause.click();
   await expect(terminal).toContainText(/^n\d stopped · waits for Play/);
 });
+
+test('on a phone, the user’s own command gets the whole width, and a long one leaves its output in view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#etcd-watch');
+  await page.getByRole('radio', { name: 'n3' }).check({ force: true });
+  const input = page.getByRole('textbox', { name: /^Command on n/ });
+  await input.fill(`etcdctl --endpoints=http://n3:2379 --command-timeout=5s put ${'long-key/'.repeat(30)} 1`);
+  await input.press('Enter');
+  const terminal = page.getByRole('log').filter({ hasText: 'long-key' });
+  await expect(terminal.getByText('OK', { exact: true })).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole('log')).toHaveCount(1);
+});

@@ -60,6 +60,15 @@ test.each([
   expect([rows[0].action.command(), needsChoice]).toEqual([{ type: 'cut', from: 2, to: 3, both: true }, false]);
 });
 
+test.each([
+  ['en', 'cut 2 2'],
+  ['en', 'cut 2 9'],
+  ['en', 'crash node 9'],
+  ['zh', '切断 2 2'],
+])('in %s, “%s” offers no command for other nodes', (language, query) => {
+  expect(search[language](query).rows.filter(({ nodes = [] }) => !query.includes(nodes.join(' ')))).toEqual([]);
+});
+
 test('a list of commands and answers that all lack much of the query is partial', () => {
   expect(search.en('crash the penguin colony orchestra')).toMatchObject({
     isPartial: true,
