@@ -39,7 +39,7 @@ describe('a copied stretch within a file', () => {
 
   test('is named in the report, and later lines keep their numbers', () => {
     const report = reportOn({ 'm1.log': [own, odd(1), odd(2), odd(1), odd(2), zap(3, 'failed to stop', { level: 'error' })] });
-    expect(caveats(en, report)).toContain('Lines 4–5 of m1.log repeat earlier lines of that file, so they count only once.');
+    expect(caveats(en, report)).toContain('Lines that repeat an earlier part of their file count only once: lines 4–5 of m1.log.');
     expect(caveats(zh, report).join()).toContain('m1.log 的第 4–5 行');
     expect(report.unexplained.find(({ level }) => level === 'error').line).toEqual({ file: 0, line: 6 });
     expect(report.accounts).toMatchObject([{ lines: 6, recognized: 4 }]);
