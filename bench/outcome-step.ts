@@ -1,6 +1,8 @@
 /** The cost of describing the last stops of a run, outcomes included, after 10,000 events and after 100,000. */
+
 import { type ClusterSetup, type Command, type Frame, LocalRun, leaderOf, Moments, NEW_CLUSTER } from '#sim';
-import { describeOutcome, type NarratedRun, OUTCOMES, stepAt } from '#view/step';
+import { describeOutcome, NARRATOR } from '#view/narrator';
+import { type NarratedRun, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
@@ -41,7 +43,7 @@ function play(setup: ClusterSetup, script: Script, events: number): readonly [Na
     keyEvents: () => moments.keyEvents,
     moments: () => moments.all(),
     setup: () => setup,
-    outcomes: OUTCOMES,
+    narrator: NARRATOR,
     ownCommands: { after: 0, acts: () => acts, head: () => events },
   };
   return [run, events];

@@ -13,6 +13,7 @@ import { pageScreens } from './ui/app/screens/page-screens.ts';
 import { SCREENS } from './ui/app/screens/screen-list.ts';
 import type { ScreenFeature } from './ui/feature.ts';
 import { features } from './ui/installed-features.ts';
+import { fetchNarratorForAddress } from './ui/state/language/narrator.ts';
 
 type FeatureApp = NonNullable<ScreenFeature['app']>;
 
@@ -35,6 +36,7 @@ function startPage(): PageStart {
   const address = startRouter(SCREENS);
   restoreFormerScreen();
   const { screen, covered } = currentRoute();
+  fetchNarratorForAddress();
   // A lesson or a rule follows the session from its start, and their code comes with the views.
   if (screen !== LAB.screen || covered !== undefined) return { openSession: () => openSessionAt(address) };
   const session = openSessionAt(address);

@@ -13,7 +13,7 @@ import {
   TRACE_LIMIT,
 } from '#scenario';
 import { type ClusterSetup, DEFAULT_SETUP, GIVEN_LIMITS, hasManualMode, hasSteadyClient, LIMITS } from '#sim';
-import { hasOutcomes } from '#view/step';
+import { hasOutcomes } from '#view/summary';
 import { LECTURE_LIMITS } from '../../src/features/create/ui/lecture/lecture.ts';
 import { HOMEWORK_LIMITS } from '../../src/features/homework/core/format.ts';
 import { comparisonLimit } from '../../src/scenario/comparison-limits.ts';

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { EN } from '#view/text';
-import { sceneText } from '../../src/view/step/scenes/scene-text.ts';
+import { sceneText } from '../../src/view/narrator/words/outcome-text.ts';
 import { leadersIn, linksAmong, OPTION_SETS, watch, withStaleLogs } from './partial-networks.testkit.ts';
 
 const ONE_IN = process.env.ALL_NETWORKS ? 1 : 31;

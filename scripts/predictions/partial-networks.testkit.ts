@@ -1,7 +1,7 @@
 /** Runs on partial networks, and what they do if nobody intervenes. */
 import { Random } from '#raft';
 import { lastIndexOf } from '#sim';
-import { SettlingRun } from '../../src/view/step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
 
 export const OPTION_SETS = [
   { algorithm: 'paper' },

@@ -1,25 +1,7 @@
 import { expect, test } from 'vitest';
-import { EN } from '#view/text';
-import { SettlingRun } from '../../src/view/step/outcome/outcome.testkit.ts';
-import { pathsOf } from '../checks/catalogue-keys.ts';
+import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
-import { CHECKS, problemsOfText } from './verify.testkit.ts';
-
-/** Labels, names, buttons and the glue between clauses claim nothing. */
-const NO_CLAIM =
-  /^summary\.(since|label|name|allLines|goToStep|keep|unavailable|unsupported|headline\.(sentence|withWrites))|^changes\.(label|onlyInThisRun)|^outcome\.(lastEvent|\w+Button)|\.label$/;
-
-test('every kind of sentence in outcomes and comparisons has a check', () => {
-  const { summary, outcome, compare, harm, changes, liveness } = EN;
-  const scenes = { clause: EN.scenes.clause, reason: EN.scenes.reason };
-  const { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } = EN.story.reason;
-  const story = { reason: { splitVote, noMajority, droppedVote, outdatedLog, staleLeader } };
-  const kinds = pathsOf({ summary, outcome, harm, scenes, story, changes, liveness, compare: { absent: compare.absent } }).map((path) =>
-    path.join('.'),
-  );
-  const checked = new Set(CHECKS.flatMap(({ keys }) => keys));
-  expect(kinds.filter((kind) => !NO_CLAIM.test(kind) && !checked.has(kind))).toEqual([]);
-});
+import { problemsOfText } from './verify.testkit.ts';
 
 const written = new SettlingRun({ voters: 3, firstTimeouts: [150, 290, 290] }, 1).wait(300_000).write('7');
 const { to } = written.settle();

@@ -2,7 +2,8 @@
 import { decodeRequest } from '#node';
 import { changesIn, entriesOf, followsRaft } from '#sim';
 import { EN } from '#view/text';
-import { requestLabel, requestName } from '../../src/view/step/outcome/request-text.ts';
+import { Words } from '../../src/view/narrator/words/words.ts';
+import { requestLabel } from '../../src/view/step/request-label.ts';
 
 export const leads = ({ health, state }) => health === 'up' && state === 'StateLeader';
 export const runs = ({ health, paused }) => health === 'up' && !paused;
@@ -28,6 +29,12 @@ function kindOf(command, nodes) {
 }
 
 /** The steps after `from`, up to `to`, are the range of the sentences. All lists cover the run from its start. */
+const requestName = ({ kind }) =>
+  new Words(undefined, EN)
+    .plain([{ type: 'survives', request: { kind } }])
+    .replace(/ survives\.$/, '')
+    .replace(/^The /, 'the ');
+
 export class Evidence {
   /** `{ node, term, won, ended }` */
   leaders = [];
@@ -81,7 +88,7 @@ export class Evidence {
     const kind = kindOf(command, nodes);
     if (kind === undefined) return;
     const call = calls.find(({ askedIn }) => askedIn === step)?.call;
-    this.requests.push({ step, node: command.node, kind, call, note, name: requestName({ kind }, EN), label: requestLabel({ kind }, EN) });
+    this.requests.push({ step, node: command.node, kind, call, note, name: requestName({ kind }), label: requestLabel({ kind }, EN) });
   }
 
   #readRole({ number: step, event, facts }, before, after) {
@@ -156,7 +163,7 @@ export class Evidence {
   writesNamed(words) {
     const writes = [...this.calls.values()].filter(({ op }) => op.type !== 'get');
     const requests = writes.map(({ call, askedIn, op }) => ({ call, step: askedIn, kind: { type: 'write', op } }));
-    return requests.filter((request) => requestName(request, EN).startsWith(words));
+    return requests.filter((request) => requestName(request).startsWith(words));
   }
 
   callOf(request) {

@@ -1,7 +1,7 @@
 /** The sentences about seeded random runs with every fault, client retries, compare-and-swap and transfers. */
 import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
-import { outcomeAt } from '#view/step';
+import { outcomeAt } from '#view/narrator/range';
 import { runOf } from './random-runs.testkit.ts';
 import { problemsOfComparison, problemsOfOutcome } from './verify.testkit.ts';
 

@@ -1,7 +1,7 @@
 /** The seeded runs whose sentences are checked. */
 import { Random } from '#raft';
 import { leaderOf } from '#sim';
-import { SettlingRun } from '../../src/view/step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
 import { randomRun } from '../../src/view/summary/random-run.testkit.ts';
 
 const CORE_RULES = ['M01', 'M04', 'M06', 'M07', 'M13'];

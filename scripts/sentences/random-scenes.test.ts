@@ -2,10 +2,12 @@
 import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
 import { lettersOf } from '#view/drawing';
-import { commandScenesOf, sceneRows, stepAt } from '#view/step';
+import { sceneRows } from '#view/narrator';
+import { commandScenesOf } from '#view/narrator/range';
+import { stepAt } from '#view/step';
 import { EN } from '#view/text';
-import { DEMONSTRATIONS, withScenes } from '../../src/view/step/scenes/demonstrations.testkit.ts';
-import { MOST_LETTERS } from '../../src/view/step/scenes/reasons/scope.ts';
+import { SCENE_POLICY } from '../../src/view/narrator/choose/policies.ts';
+import { DEMONSTRATIONS, withScenes } from '../../src/view/narrator/tests/demonstrations.testkit.ts';
 import { keyEventSentences, stepClauses } from '../../src/view/step/step-text.ts';
 import { failedSinceLeader } from './cause-checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
@@ -42,7 +44,8 @@ function problemsOfRow(run, { first, last, step, result: { headline, reason, fur
   const evidence = new Evidence(run, isSafe ? first.start - 1 : 0, step);
   Object.assign(evidence, { text, subjects: evidence.requests, next: run.frame(Math.min(run.ownCommands.head(), step + 1)) });
   const problems = problemsOfText(evidence, text).filter((problem) => !isSaidByStep(run, evidence, problem.replace(/^[^:]*: /, '')));
-  if (isSafe && (lettersOf(reason ?? '') > MOST_LETTERS || reason?.split('. ').length > 2)) problems.push(`Too long: ${reason}`);
+  if (isSafe && (lettersOf(reason ?? '') > SCENE_POLICY.room.letters || reason?.split('. ').length > 2))
+    problems.push(`Too long: ${reason}`);
   if (/(?:is|are) committed, and .* (?:is|are) committed/.test(headline)) problems.push(`Repeats its verb: ${headline}`);
   const failures = isSafe && /^No leader after (\d+)/.exec(headline)?.[1];
   if (failures && +failures !== failedSinceLeader(evidence).length) problems.push(`Miscounts: ${headline}`);

@@ -2,7 +2,7 @@
 import { Random } from '#raft';
 import { logsOfTerms } from '#scenario';
 import { leaderOf } from '#sim';
-import { SettlingRun } from '../../src/view/step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
 
 const GIVEN = logsOfTerms([[1, 1, 4, 4], [1, 1, 2, 2, 3], [1]]);
 const CLUSTERS = [

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { hasOutcomes } from '#view/step';
+import { hasOutcomes } from '#view/summary';
 import { EN } from '#view/text';
 import { choicesFor } from '../../src/ui/compare/choices.ts';
 import { problemsOfComparison } from './verify.testkit.ts';

@@ -1,7 +1,7 @@
 /** Seeded runs with the faults of links and disks that depose a leader without crashing or isolating it. */
 import { Random } from '#raft';
 import { isFigure2Command, leaderOf } from '#sim';
-import { SettlingRun } from '../../src/view/step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
 
 const CLUSTERS = [
   {},

@@ -1,7 +1,7 @@
 /** Checks every sentence of an outcome or a comparison against the frames. A sentence that no check recognises is reported too. */
 import { readVersus } from '#scenario';
 import { compareOutcomes } from '#view/compare';
-import { describeOutcome } from '#view/step';
+import { describeOutcome } from '#view/narrator';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
 import { CAUSE_CHECKS } from './cause-checks.testkit.ts';

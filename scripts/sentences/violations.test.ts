@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { completed, replayInSteps } from '#scenario';
 import { LocalRun } from '#sim';
-import { describeOutcome } from '#view/step';
+import { describeOutcome } from '#view/narrator';
 import { EN } from '#view/text';
 import { chaosRun } from '../../src/proof/chaos.ts';
 import { PINNED } from '../../src/proof/pinned.testkit.ts';

@@ -1,6 +1,6 @@
 /** Finds the first position at which two runs have both reached an outcome, so that their summaries cover the same time. */
 import { type Alignment, type FrameNumber, otherSide, type Pair, SIDES, type Side } from '#sim';
-import { isFinalOutcome } from '../step/outcome/outcome-at.ts';
+import { isFinalOutcome } from '../narrator/range/outcome-at.ts';
 import type { NarratedRun } from '../step/run.ts';
 
 interface SearchedRun {

@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { settledRun } from '#testkit/sim/run';
 import { plainRun } from '../compare/plain-run.ts';
 import { troubleWord } from '../inspector/trouble.ts';
+import { describeOutcome } from '../narrator/index.ts';
+import { Words } from '../narrator/words/words.ts';
 import { linkSigns } from '../network/link-signs.ts';
-import { describeOutcome } from '../step/outcome/describe.ts';
 import { EN } from '../text/en.ts';
 import { pictureText } from '../text-view/text-view.ts';
 import { extendRunIndex } from '../timeline/run-index.ts';
@@ -60,7 +61,7 @@ test.each(LINK_FAULT_NAMES)('the link fault %s is shown everywhere, until its re
   expect(linkFaultsOf(world.head.links[0], world.setup)).toEqual([name]);
   expect(shown(world)).toMatchObject({
     signs: [row.sign],
-    outcome: EN.summary.faults.ofLinks[name]('1 → 2'),
+    outcome: new Words(undefined, EN).plain([{ type: 'fault', fault: { type: name, ways: [[1, 2]] } }]),
     timeline: [expect.any(String)],
   });
   expect(shown(world).text).toContain(EN.textView.link(1, 2, '').replace(/\W+$/, ''));

@@ -1,7 +1,7 @@
 /** The diagrams of known runs. */
 import { expect, test } from 'vitest';
 import { expectInside, wordsOf } from '../drawing/drawing.testkit.ts';
-import { SettlingRun } from '../step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../narrator/range/outcome.testkit.ts';
 import { presetRun } from '../step/presets.testkit.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';

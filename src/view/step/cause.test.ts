@@ -50,7 +50,7 @@ test('in random runs, each event has its own delivery as its cause, unless an ou
     const { frames } = runScenario(scenario, 200);
     const run = narratedRun(scenario.cluster, frames);
     for (const { number, event } of frames.filter(({ manual }) => manual === undefined)) {
-      const hasCause = event.type === 'deliver' && run.outcomes.at(run, number) === undefined;
+      const hasCause = event.type === 'deliver' && run.narrator.outcomeAt(run, number, false) === undefined;
       expect(causesAt(run, number, true)).toEqual(hasCause ? [event.flight] : []);
     }
   }

@@ -15,6 +15,11 @@ export function writeIn(entry: Entry | undefined, text: Catalogue): string | und
   return op?.type === 'put' || op?.type === 'append' ? commandName(text, op) : undefined;
 }
 
+/** True if `writeIn` can name the entry. */
+export function holdsWrite(entry: Entry | undefined): boolean {
+  return entry?.type === 'EntryNormal' && entry.data !== undefined && decodeRequest(entry.data)?.op.type === 'put';
+}
+
 export function isNoOp(entry: Entry | undefined): boolean {
   return entry !== undefined && entryGlyph(entry) === 'empty';
 }

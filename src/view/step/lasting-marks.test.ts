@@ -1,9 +1,9 @@
 /** The marks that stay with a headline after its step. */
 import { expect, test } from 'vitest';
+import { led, partition } from '../narrator/range/staging.testkit.ts';
 import { EN } from '../text/en.ts';
 import { marksOf } from './mark.ts';
 import { talliesAt } from './news.ts';
-import { led, partition } from './outcome/staging.testkit.ts';
 import { presetRun } from './presets.testkit.ts';
 import { stepAt } from './step.ts';
 

@@ -2,7 +2,7 @@
 
 import type { ClusterSetup, Command, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart, StopEvents } from '#sim';
 import { RunHistory } from '#sim';
-import type { Outcomes } from './outcome/outcomes.ts';
+import type { Narrator } from './narrator.ts';
 import type { Topic } from './topic.ts';
 
 export interface NarratedRun {
@@ -19,7 +19,7 @@ export interface NarratedRun {
   /** The step of a lesson's scene at which the user has changed its run. It counts as the last scene. */
   readonly changedSlideAt?: FrameNumber | undefined;
   /** Without it, each step describes only its own event, as a list of events requires. */
-  readonly outcomes?: Outcomes | undefined;
+  readonly narrator?: Narrator<NarratedRun> | undefined;
   /** No step states an outcome, which would answer a challenge or an open question. */
   readonly hidesOutcomes?: boolean;
   /** The default is the built-in topics. */

@@ -3,13 +3,13 @@
 import { type ClusterSetup, type Command, type Frame, LocalRun, leaderOf, NEW_CLUSTER } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { plainRun } from '../compare/plain-run.ts';
+import { NARRATOR } from '../narrator/narrator.ts';
 import type { Sentence } from '../text/references.ts';
-import { OUTCOMES } from './outcome/outcomes.ts';
 import type { NarratedRun } from './run.ts';
 import { stepAt } from './step.ts';
 
 export function narratedRun(setup: ClusterSetup, frames: readonly Frame[]): NarratedRun {
-  return { ...plainRun(setup, frames), outcomes: OUTCOMES };
+  return { ...plainRun(setup, frames), narrator: NARRATOR };
 }
 
 export class Demonstration {

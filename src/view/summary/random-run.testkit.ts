@@ -4,7 +4,7 @@ import { type ClusterSetup, type Command, type Frame, isFigure2Command, leaderOf
 import { LINK_FAULTS, linkFaultsOf } from '../faults/link-faults.ts';
 import { MACHINE_FAULTS, machineFaultsOf } from '../faults/node-faults.ts';
 import { needsDownNode } from '../faults/offers.ts';
-import { SettlingRun } from '../step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../narrator/range/outcome.testkit.ts';
 
 const OPTIONS: readonly Partial<ClusterSetup>[] = [
   {},

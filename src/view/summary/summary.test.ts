@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeRequest } from '#node';
 import { decodeConfChange } from '#raft';
 import { entriesOf } from '#sim';
-import { SettlingRun } from '../step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../narrator/range/outcome.testkit.ts';
 import { randomRun } from './random-run.testkit.ts';
 import { commitAt, summarize } from './summary.ts';
 

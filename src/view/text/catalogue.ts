@@ -2,6 +2,7 @@
  * Every text for people stands in a catalogue: typed keys, functions for sentences with numbers. English is the pattern; what it
  * has, every other language must have.
  */
+import type { NARRATOR_EN } from './en/narrator/narrator.ts';
 import type { EN } from './en.ts';
 
 /** What a catalogue must have, whatever the language: the same keys, the same arguments, and words of its own. */
@@ -11,7 +12,13 @@ export type Words<T> = T extends string
     ? (...given: Given) => Words<Said>
     : { readonly [K in keyof T]: Words<T[K]> };
 
-export type Catalogue = Words<typeof EN> & { readonly language: Language };
+export type NarratorText = Words<typeof NARRATOR_EN>;
+
+export type Catalogue = Words<typeof EN> & {
+  readonly language: Language;
+  /** The English words of the narrator load with its code. Those of another language come with that language's catalogue. */
+  readonly narrator?: NarratorText;
+};
 
 /** English comes with the page. Chinese is fetched when a reader needs it. */
 export async function fetchChinese(): Promise<Catalogue> {

@@ -1,9 +1,9 @@
 /** Sentences that must claim no more than is known. */
 import { expect, test } from 'vitest';
 import { COURSE_EN } from './en/course.ts';
-import { OUTCOME_EN } from './en/free-play/outcome.ts';
+import { FOLLOWERS_EN } from './en/narrator/followers.ts';
 import { COURSE_ZH } from './zh/course.ts';
-import { OUTCOME_ZH } from './zh/free-play/outcome.ts';
+import { FOLLOWERS_ZH } from './zh/narrator/followers.ts';
 
 const half = (...voters) => ({ voters, have: voters.slice(0, 1), needed: 2 });
 
@@ -12,8 +12,8 @@ test.each([
   ['only an old voter', [half(3, 4, 5), half(1, 2, 3)], 'counting itself among the old;', /^把自己计入旧配置/],
   ['removed', [half(3, 4, 5)], '1 of 3 voters;', /^领导者/],
 ])('a leader that is %s counts itself only where it votes', (_name, halves, english, chinese) => {
-  expect(OUTCOME_EN.replicates(halves, 1)).toContain(english);
-  expect(OUTCOME_ZH.replicates(halves, 1)).toMatch(chinese);
+  expect(FOLLOWERS_EN.acknowledgers({ reached: halves, leader: 1 })).toContain(english);
+  expect(FOLLOWERS_ZH.acknowledgers({ reached: halves, leader: 1 })).toMatch(chinese);
 });
 
 test('the best known solution is not called a minimum', () => {

@@ -1,7 +1,6 @@
 /** Both catalogues, text by text: nothing is empty, nothing has a hole in it, and Chinese is Chinese. */
 
 import { expect, test } from 'vitest';
-import { ABSENCES as ABSENCE_CAUSES } from '../step/scenes/reasons/absent-voters.ts';
 import { languageFor } from './catalogue.ts';
 import { FILE_ERRORS_EN } from './en/file-errors.ts';
 import { MESSAGE_NAME_EN } from './en/messages.ts';
@@ -30,19 +29,6 @@ const WAYS = [
 const FILES = { diskFiles: 9, diskFileBytes: 9_000_000, diskFilesBytes: 9_000_000, loadedBytes: 9_000_000 };
 const QUORUM = { incoming: { voters: 3, of: 5 } };
 const CHANGES = [[{ type: 'ConfChangeRemoveNode', nodeId: 2 }], []] as const;
-const LEADERS = [
-  { node: 1, term: 1, end: { cause: 'later-term', term: 2, by: 3 } },
-  { node: 3, term: 2 },
-] as const;
-const CAMPAIGNS = [
-  { node: 1, terms: [2, 3], preVotes: 2, denial: 'outdated-log' },
-  { node: 2, terms: [2], preVotes: 0 },
-] as const;
-const OVERWRITES = [{ from: 2, to: 4, wasOnMajority: true }, undefined] as const;
-const HINDRANCES = [
-  { type: 'slow-disk', isOver: true },
-  { type: 'lossy-link', isOver: false },
-] as const;
 const NAMED_WRITE = { write: ['x=7', 'y=8'] } as const;
 const BOTH = [true, false] as const;
 const WORDS = ['甲', '乙'] as const;
@@ -139,8 +125,6 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   written: ['role:leader:2', 'sent:MsgApp:1:0'],
 };
 
-const ABSENCES = [[{ cause: 'down', nodes: [1] }], ABSENCE_CAUSES.map((cause) => ({ cause, nodes: [2, 3] }))];
-
 /** What stands by name in a table of its own text. */
 const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown, unknown]>>>> = {
   'situation.write': { names: [['x=1'], ['x=1', 'y=2', 'z=3']] },
@@ -153,25 +137,6 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'story.reason.inherited': NAMED_WRITE,
   'story.reason.unsaved': NAMED_WRITE,
   'story.reason.rival': NAMED_WRITE,
-  'outcome.votes': {
-    votes: [
-      [2, 2],
-      [2, 1],
-    ],
-  },
-  'changes.won': { wins: [LEADERS, LEADERS.slice(0, 1)], isInBetween: BOTH },
-  'changes.status': { status: ['running', 'stopped'] },
-  'changes.stopped': { cause: ['flush-failed', undefined] },
-  'changes.overwrote': { lost: OVERWRITES },
-  'changes.deleted': { lost: OVERWRITES },
-  'changes.behind': { cause: HINDRANCES, isExact: BOTH },
-  'changes.staysBehind': { cause: HINDRANCES },
-  'changes.fellBehind': { cause: HINDRANCES },
-  'changes.onlyInThisRun': { clause: WORDS },
-  'changes.notRequested': { isRepeat: BOTH },
-  'scenes.reason.kindFailed': { kind: ['write', 'change'] },
-  'summary.headline.stayedLeader': { rivals: [[1], [2, 3]], wereCandidates: BOTH },
-  'summary.headline.beforeWin': { clause: WORDS, term: [2, undefined] },
   'liveness.noSuccessor': { leaders: [[1], [2, 3]] },
   'liveness.staleHubs': { hubs: [[1], [2, 3]], ahead: [[4, 5], []] },
   'liveness.quietHubs': { hubs: [[1], [2, 3]], leaders: [[4], [5]] },
@@ -180,62 +145,17 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'liveness.alsoStale': { hubs: [[1], [2, 3]] },
   'liveness.ignored': { voters: [[2], [2, 5]], leaders: [[4], [5]], hubs: [[1], [1, 3]] },
   'liveness.noLeaderLasts': { deaf: [[4], [4, 5]] },
-  'liveness.recurring': { deaf: [[4], [4, 5]] },
-  'outcome.logsAhead': { unreached: [[], [4]], ahead: [[1, 2], [3]], last: [LAST, NONE] },
-  'outcome.lag': { cause: ['down', 'unsent'], lacksEntries: BOTH },
   'commands.notRepeatedList': { commands: [['甲'], ['甲', '乙']] },
-  'outcome.discards': { write: ['x=7', 'x=8'] },
-  'outcome.repairButton': {
-    repair: [
-      { restart: [1], resume: [2], heals: true },
-      { restart: [], resume: [], heals: true },
-    ],
-  },
   'spaceTime.band.list': { parts: [['甲'], ['甲', '乙']] },
   'spaceTime.says.event': { clauses: [['甲'], ['甲', '乙']] },
   'scenes.command.list': { labels: [['甲'], ['甲', '乙']] },
   'scenes.command.write': { writes: [['x=7'], ['x=7', 'x=8']] },
-  'scenes.writes': {
-    names: [
-      ['x=7', 'x=8', 'x=9'],
-      ['x=7', 'x=8'],
-    ],
-  },
-  'scenes.requests': { names: [['甲', '乙', '甲'], WORDS] },
-  'scenes.reason.cutOff': { reached: [HALVES.slice(0, 1), HALVES] },
   'summary.label.change': { changes: CHANGES },
-  'summary.name.change': { changes: CHANGES },
   'summary.headline.sentence': { clauses: [['甲'], ['甲', '乙']] },
-  'summary.headline.withWrites': { leader: WORDS, writes: WORDS },
-  'summary.headline.acknowledgedLost': { write: ['x=7', 'x=8'] },
-  'summary.headline.committedLost': { write: ['x=7', 'x=8'] },
-  'summary.headline.wonWithout': { write: ['x=7', 'x=8'] },
-  'summary.headline.survives': { write: ['x=7', 'x=8'] },
-  'summary.fate.refused': { reason: WORDS },
-  'summary.leaders.listed': { leaders: [LEADERS, LEADERS.slice(0, 1)] },
-  'summary.leaders.ended': { ending: [LEADERS[0].end, { cause: 'crash' }] },
-  'summary.leaders.counted': { first: LEADERS, last: LEADERS },
-  'summary.elections.campaigned': { lost: CAMPAIGNS },
-  'summary.elections.several': { campaigns: [CAMPAIGNS, CAMPAIGNS] },
-  'summary.violated': { properties: [['甲'], ['甲', '乙']] },
-  'summary.faults.partition': {
-    groups: [
-      [[1, 2], [3]],
-      [[1], [2], [3]],
-    ],
-  },
   'fileErrors.problem.not-comparable': { limit: ['many-nodes', 'etcd', 'regions', 'recorded', 'program'] },
   'fileErrors.missingArgument': { kind: ['node', 'time'] },
   'notices.no-comparison.text': { detail: WORDS },
   'notices.commands-transferred.text': { detail: WORDS },
-  'summary.faults.links': { links: [['1 → 2'], []] },
-  'outcome.repair': {
-    repair: [
-      { restart: [1], resume: [2], heals: true },
-      { restart: [], resume: [], heals: true },
-    ],
-    goal: ['commit', 'stepDown'],
-  },
   'why.not.voting.moved': { state: WORDS },
   'events.origin': { nodes: [5, 1] },
   'events.placement': { reach: ['off', 'on'], leaving: [[1, 2], []] },
@@ -273,13 +193,6 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'marks.copies.knows': { leader: ['…', '…'] },
   'marks.copies.knownTo': { leader: ['…', '…'] },
   'marks.copies.writing': { leader: ['…', '…'] },
-  'scenes.reason.absent': { absences: ABSENCES },
-  'scenes.reason.notNeeded': { absences: ABSENCES },
-  'scenes.reason.timedOut': { cause: ['cut', 'slow-disk'], isLatest: BOTH },
-  'scenes.reason.stopped': { isDiskFull: BOTH, isLatest: BOTH },
-  'scenes.reason.droppedRequests': { isPreVote: BOTH, areAll: BOTH },
-  'scenes.reason.lateVotes': { slowness: ['latency', undefined] },
-  'outcome.divided': { sides: [[[1, 2], [3]], [[1]]] },
   'story.headline.refused': { request: ['…', '…'] },
   'story.headline.unreachable': { request: ['…', '…'] },
   'story.headline.waiting': { request: ['…', '…'] },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textWidth } from '../drawing/text-width.ts';
-import { SettlingRun } from '../step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../narrator/range/outcome.testkit.ts';
 import { EN } from '../text/en.ts';
 import { markOf } from './marks.ts';
 import { placeMarks } from './place-marks.ts';

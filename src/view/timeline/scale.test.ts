@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { SettlingRun } from '../step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../narrator/range/outcome.testkit.ts';
 import { randomRun } from '../summary/random-run.testkit.ts';
 import { timelineScale } from './scale.ts';
 

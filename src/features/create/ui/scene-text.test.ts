@@ -61,7 +61,7 @@ test('a scene after a settled write does not promise that the leader stays', () 
   story.settle();
   story.write('1');
   for (let presses = 0; presses < 30; presses++) story.press();
-  const forecasts = ({ number }) => stepAt(story.run, number).sentences(EN).reason?.text.includes(EN.outcome.stays);
+  const forecasts = ({ number }) => stepAt(story.run, number).sentences(EN).reason?.text.includes('It stays leader unless you intervene.');
   const settled = story.world.frames.findLast(forecasts);
-  expect(sceneTextAt(story.run, settled.number, EN).note).not.toContain(EN.outcome.stays);
+  expect(sceneTextAt(story.run, settled.number, EN).note).not.toContain('It stays leader unless you intervene.');
 });

@@ -9,10 +9,13 @@ import { sampleSize } from '#testkit/sample';
 import { translatedBeats } from '#testkit/scenario/played-preset';
 import { openTestSession } from '#testkit/session/session';
 import { isolateCommand } from '#view/network';
+import { NARRATOR_PART } from '../../state/language/narrator.ts';
 import { followOwnScenes } from '../../state/own-scenes.ts';
 import { notedScenes, setScenes } from '../../state/scene.ts';
 import { playOn } from './play.ts';
 import { playToNextScene, replay } from './scenes.ts';
+
+await NARRATOR_PART.fetch();
 
 const scheduler = { millis: () => 0, pause: () => Promise.resolve() };
 

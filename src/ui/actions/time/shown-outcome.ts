@@ -2,7 +2,7 @@
 import { framesOfActs } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { OUTCOMES } from '#view/step';
+import { hasEnded } from '#view/narrator/range';
 import { secondSessionOf } from '../../state/comparison.ts';
 import { narratedRun } from '../../state/step.ts';
 
@@ -15,5 +15,5 @@ export function hasShownOutcome(session: Session, changedAt: FrameNumber): boole
 function hasReachedOutcome(session: Session, changedAt: FrameNumber): boolean {
   const { cursor } = session.store.getState();
   const start = Math.max(framesOfActs(session.scenario()), changedAt + 1);
-  return OUTCOMES.hasEnded(narratedRun(session), start, cursor);
+  return hasEnded(narratedRun(session), start, cursor);
 }

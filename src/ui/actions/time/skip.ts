@@ -3,7 +3,8 @@
 import { framesOfActs } from '#scenario';
 import type { Comparison, Session } from '#session';
 import { deliverableFlights, type Frame } from '#sim';
-import { hasOutcomes, OUTCOMES } from '#view/step';
+import { outcomeSearch, toldOutcomeAt } from '#view/narrator/range';
+import { hasOutcomes } from '#view/summary';
 import { giveCommand } from '../../state/allowed-commands.ts';
 import { comparisonState } from '../../state/comparison.ts';
 import { sceneLoading } from '../../state/scene.ts';
@@ -26,14 +27,14 @@ export async function skipToOutcome(session: Session): Promise<void> {
   const comparison = comparisonState.get(session).open?.comparison;
   if (comparison !== undefined) return skipToOutcomes(comparison);
   const shown = (): Frame => session.frame(session.store.getState().cursor);
-  const { within, isReached } = OUTCOMES.search(narratedRun(session), framesOfActs(session.scenario()));
+  const { within, isReached } = outcomeSearch(narratedRun(session), framesOfActs(session.scenario()));
   if (!isReached(shown())) await session.runUntil({ name: 'outcome', happens: (_, frame) => isReached(frame), within });
   const frame = shown();
   if (frame.manual !== undefined && isReached(frame) && deliverableFlights(frame).length > 0)
     await giveCommand(session, { type: 'deliver-all' });
   const { cursor, head, notice } = session.store.getState();
   const hasEnded = cursor === head && (notice === null ? shown().manual !== undefined : END_NOTICES.includes(notice.code));
-  if (!hasEnded || OUTCOMES.at(narratedRun(session), cursor) !== undefined) return;
+  if (!hasEnded || toldOutcomeAt(narratedRun(session), cursor) !== undefined) return;
   if (notice?.code === 'not-within') session.dismissNotice();
   revealTab('outcome');
 }

@@ -1,7 +1,9 @@
 /** Tells the rows of a run as a short story: set-up, first consequence and outcome. */
 import { capitalized } from '#common';
 import { BOOKMARK_LENGTH, type Bookmark, NOTE_LENGTH } from '#scenario';
-import { commandSentences, consequenceText, type NarratedRun, type RowStory, stateSentences } from '#view/step';
+import { consequenceText, type RowStory } from '#view/narrator';
+import { commandSentences, stateSentences } from '#view/narrator/commands';
+import type { NarratedRun } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
 import { optionSentences, withElection } from './background.ts';

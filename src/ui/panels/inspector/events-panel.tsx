@@ -177,7 +177,7 @@ const EventRow = memo(function EventRow({ frame, isKeyEvent, place, extraStep, c
   useScenes();
   const isDetailed = useMoreDetail();
   const told = (step: FrameNumber): string => {
-    const { headline, event } = stepAt({ ...narratedRun(session), outcomes: undefined }, step, isDetailed).sentences(text);
+    const { headline, event } = stepAt({ ...narratedRun(session), narrator: undefined }, step, isDetailed).sentences(text);
     return [headline.text, event?.text ?? []].flat().join(' · ');
   };
   // A key event can tell the current step together with its later effect, but the current step must not seem to lie ahead.

@@ -1,7 +1,7 @@
 /** A replay in Manual tells what each delivery has caused. After an intended change, run this file with `-u` and read the diff. */
 import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
-import { commandScenesOf } from '#view/step';
+import { commandScenesOf } from '#view/narrator/range';
 import { EN } from '#view/text';
 import { markOf } from '#view/timeline';
 import { ownCommandsOf } from '../../state/scene-source.ts';

@@ -3,7 +3,7 @@ import { Random } from '#raft';
 import { encodeLink, logsOfTerms, presetScenario } from '#scenario';
 import { deliverableFlights, leaderOf } from '#sim';
 import { openTestSession } from '#testkit/session/session';
-import { SettlingRun } from '#testkit/view/step/outcome/outcome';
+import { SettlingRun } from '#testkit/view/narrator/range/outcome';
 import { playHeadlines } from './playback.testkit.ts';
 
 /** The leader and the followers (a) to (f) of the paper's Figure 7. */

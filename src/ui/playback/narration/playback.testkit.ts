@@ -2,7 +2,8 @@
 
 import type { TestSession } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
-import { actText, OUTCOMES, stepAt } from '#view/step';
+import { NARRATOR } from '#view/narrator';
+import { actText, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { standingOutcomeStep } from '../../state/playback-headline.ts';
 import { notedScenes } from '../../state/scene.ts';
@@ -21,7 +22,7 @@ export function narratedRun(session) {
     stopEvents: () => session.stopEvents(),
     moments: () => session.moments(),
     setup: () => session.setup(),
-    outcomes: OUTCOMES,
+    narrator: NARRATOR,
   };
 }
 

@@ -17,6 +17,7 @@ import workspace from '../../app/layout/workspace.module.css';
 import { Shell } from '../../app/shell.tsx';
 import { useLessonOnStage } from '../../course/lesson/lesson-scene.ts';
 import { slideLayoutOf } from '../../course/slides/slide-layout.ts';
+import { NARRATOR_PART } from '../../state/language/narrator.ts';
 import { useIsNarrow } from '../../state/layout.ts';
 import { loadPresetScenes } from '../../state/preset-scenes.ts';
 import { type StageScene, WithScene } from '../../state/stage-scene.ts';
@@ -27,6 +28,8 @@ import { layoutFaults } from './layout-faults.testkit.ts';
 import { unpaintedMessages } from './messages.testkit.ts';
 import type { Screen } from './screens.testkit.ts';
 import { hiddenSubjects, type Subject } from './subjects.testkit.ts';
+
+await NARRATOR_PART.fetch();
 
 export interface Shown {
   readonly frame: number;

@@ -2,13 +2,15 @@
  * From one stop to the next, nothing on the stage moves unless the sides change, or a member, an index or a named entry needs room.
  * The step's subject is always in sight.
  */
+
 import { expect, test } from 'vitest';
 import { bookmarksOf, presetScenario, runScenario } from '#scenario';
 import { Moments } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { playPresetBeats } from '#testkit/scenario/presets/beats';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { OUTCOMES, stepAt, stopsOf } from '#view/step';
+import { NARRATOR } from '#view/narrator';
+import { stepAt, stopsOf } from '#view/step';
 import { mountStage } from './mount.testkit.ts';
 import { movedBetween, readPlaces } from './places.testkit.ts';
 import { LAPTOP, NARROW_PROJECTOR, PHONE } from './screens.testkit.ts';
@@ -31,7 +33,7 @@ function presetRun(id: string) {
   const run = {
     frame: (number) => frames[number],
     keyEvents: () => moments.keyEvents,
-    outcomes: OUTCOMES,
+    narrator: NARRATOR,
     moments: () => moments.all(),
     setup: () => scenario.cluster,
     scenes,

@@ -4,7 +4,8 @@ import type { ReactNode } from 'react';
 import { entryAt, type Frame, leaderOf, nodeOf } from '#sim';
 import { majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
-import { type MarkOf, OUTCOMES } from '#view/step';
+import type { MarkOf } from '#view/step';
+import { commitAt } from '#view/summary';
 import { TextButton } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
 import { askWhyNot, useHasKnownRules } from '../../state/asking.ts';
@@ -28,7 +29,7 @@ export function WhyNotCommitted({ frame, tally, isShort }: WhyNotProps): ReactNo
   const index = majorityStable(frame.nodes, configurationOf(frame));
   let commit = Math.max(...frame.nodes.map((node) => node.commit));
   // A crash can erase the commit index of the only node that knew it.
-  while (commit < index && OUTCOMES.commitAt(session, commit + 1, frame.number) !== undefined) commit += 1;
+  while (commit < index && commitAt(session, commit + 1, frame.number) !== undefined) commit += 1;
   if (commit >= index || isAsking || isAtHarm || !hasKnownRules) return null;
   const counted = tally?.majority.of === 'copies' && tally.majority.index > commit ? tally : undefined;
   const askedIndex = counted?.majority.index ?? commit + 1;

@@ -3,10 +3,13 @@ import { expect, test, vi } from 'vitest';
 import { openTestSession } from '#testkit/session/session';
 import { NETWORKS } from '#testkit/ui/course/lesson/networks';
 import { replay } from '../../actions/time/scenes.ts';
+import { NARRATOR_PART } from '../../state/language/narrator.ts';
 import { followOwnScenes } from '../../state/own-scenes.ts';
 import { loadPresetScenes } from '../../state/preset-scenes.ts';
 import { publishScenes, stageScenesOf } from '../../state/publish-scenes.ts';
 import { highestTerm, skipInReplays, skipState } from './skip.ts';
+
+await NARRATOR_PART.fetch();
 
 await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 

@@ -4,6 +4,7 @@ import { useContext, useMemo, useRef } from 'react';
 import type { Session } from '#session';
 import { showsPlayback } from '#session';
 import type { FrameNumber } from '#sim';
+import { toldOutcomeAt } from '#view/narrator/range';
 import {
   type Diagram,
   type DiagramOptions,
@@ -73,7 +74,7 @@ export function useDiagram(): ShownDiagram {
   const compared = useContext(SideContext);
   const pairedState = usePairedState(compared?.open);
   const focus = useFocus();
-  const isAtOwnResult = (): boolean => step.scene !== undefined || run.outcomes?.at(run, frame.number) !== undefined;
+  const isAtOwnResult = (): boolean => step.scene !== undefined || toldOutcomeAt(run, frame.number) !== undefined;
   const isComplete = !isPlaying && (focus === undefined ? isAtOwnResult() : focus.kind !== 'step');
   // biome-ignore lint/correctness/useExhaustiveDependencies: `diagramRun` reads the scenes, and `diagramsOf` both runs.
   const diagram = useMemo(() => {

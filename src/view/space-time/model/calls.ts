@@ -2,8 +2,9 @@
 import type { NodeId } from '#raft';
 import { type Frame, type FrameNumber, isSteadyWrite, nodeIn } from '#sim';
 import { commandText, shorten } from '../../log/cell-text.ts';
-import { requestLabel, statusOf } from '../../step/outcome/request-text.ts';
+import { requestLabel } from '../../step/request-label.ts';
 import type { RequestFate } from '../../summary/facts.ts';
+import { statusOf } from '../../summary/request-status.ts';
 import { type Context, maxLetters } from './context.ts';
 import type { Call, Detail, Tone } from './diagram.ts';
 

@@ -1,7 +1,7 @@
 /** The marks that one step puts on the lanes, in small runs that are played by hand. */
 import { expect, test } from 'vitest';
 import { sentBy } from '#sim';
-import { SettlingRun } from '../../step/outcome/outcome.testkit.ts';
+import { SettlingRun } from '../../narrator/range/outcome.testkit.ts';
 import { narratedRun } from '../../step/stories.testkit.ts';
 import { EN } from '../../text/en.ts';
 import { diagramOf } from './build.ts';

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { allowsCommand, readScenarioFile, runScenarioFile } from '#scenario';
 import { leaderOf } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { SettlingRun } from '../../narrator/range/outcome.testkit.ts';
 import { extendRunIndex } from '../../timeline/run-index.ts';
-import { SettlingRun } from '../outcome/outcome.testkit.ts';
 
 const ON = { type: 'write-every', micros: 50_000 };
 const writing = (options) => new SettlingRun(options, 1).give(ON).wait(600_000);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { crash, DELIVER_ALL, deliver, lastStep, led, MANUAL, partition, timeout } from '../../narrator/range/staging.testkit.ts';
 import { EN } from '../../text/en.ts';
-import { crash, DELIVER_ALL, deliver, lastStep, led, MANUAL, partition, timeout } from '../outcome/staging.testkit.ts';
 
 test('a denial for an outdated log gives the candidate’s last entry, and then the voter’s', () => {
   const run = led()

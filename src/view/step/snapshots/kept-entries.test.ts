@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { commandScenesOf } from '../../narrator/range/command-scenes.ts';
+import { sceneRows } from '../../narrator/scene-rows.ts';
+import { crash, demonstrate, restart, snapshot, write } from '../../narrator/tests/demonstrations.testkit.ts';
 import { EN } from '../../text/en.ts';
 import { ZH } from '../../text/zh.ts';
-import { commandScenesOf } from '../scenes/command-scenes.ts';
-import { crash, demonstrate, restart, snapshot, write } from '../scenes/demonstrations.testkit.ts';
-import { sceneRows } from '../scenes/scene-rows.ts';
 import { stepAt } from '../step.ts';
 
 const writes = (count) => Array.from({ length: count }, (_, value) => write(value));
@@ -27,7 +27,10 @@ test('a follower that lacks five entries gets no snapshot, and both the command 
 });
 
 test('a follower that lacks six entries gets the snapshot, as the command has said', () => {
-  expect(reasonsOf(missWrites(6))).toEqual([expect.stringContaining('lacks more than 5 needs'), EN.scenes.reason.snapshot]);
+  expect(reasonsOf(missWrites(6))).toEqual([
+    expect.stringContaining('lacks more than 5 needs'),
+    expect.stringMatching(/^A leader sends a snapshot when/),
+  ]);
 });
 
 test.each([
@@ -40,7 +43,7 @@ test.each([
 
 test('a snapshot that covers no missing entry is not mentioned at the catch-up', () => {
   const run = demonstrate({}, write(7), snapshot(3), crash(1), write(8), restart(1));
-  expect(reasonsOf(run)[1]).toBe(EN.scenes.reason.caughtUp);
+  expect(reasonsOf(run)[1]).toBe('A leader sends each follower the entries that it lacks.');
 });
 
 test('a log that keeps nothing says only how far it is compacted', () => {
@@ -50,7 +53,10 @@ test('a log that keeps nothing says only how far it is compacted', () => {
 test('while compaction pauses, the log keeps more than the cluster’s number, which is therefore not named', () => {
   const firstSnapshot = [crash(1), writes(6), snapshot(3), restart(1)];
   const run = demonstrate({ compactionPause: 30_000 }, ...firstSnapshot, crash(1), writes(3), snapshot(3), restart(1));
-  expect(reasonsOf(run)).toEqual([expect.stringMatching(/the log is compacted up to entry 2\.$/), EN.scenes.reason.caughtUp]);
+  expect(reasonsOf(run)).toEqual([
+    expect.stringMatching(/the log is compacted up to entry 2\.$/),
+    'A leader sends each follower the entries that it lacks.',
+  ]);
 });
 
 test('a log that began at a restart keeps fewer entries than the cluster’s number', () => {

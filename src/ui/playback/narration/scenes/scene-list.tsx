@@ -1,6 +1,7 @@
 /** The scenes of the open run: first the scenario's, and then those of the user's commands. A row leads to its scene. */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { type CommandScene, sceneRows } from '#view/step';
+import { sceneRows } from '#view/narrator';
+import type { CommandScene } from '#view/narrator/range';
 import { runToLastScene, runToScene } from '../../../actions/time/scenes.ts';
 import { Button } from '../../../controls/button.tsx';
 import { useScenario } from '../../../files/use-scenario.ts';

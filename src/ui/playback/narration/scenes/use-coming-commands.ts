@@ -1,4 +1,4 @@
-import { announcementOf, comingFirstScene } from '#view/step';
+import { announcementOf, comingFirstScene } from '#view/narrator/commands';
 import { useFrame, useSession, useText } from '../../../session-context.tsx';
 import { narratedRun } from '../../../state/step.ts';
 import { useOffersReplay } from './replay-button.tsx';

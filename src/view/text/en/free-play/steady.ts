@@ -1,7 +1,3 @@
-/** English: the steady client and random faults. */
-import type { NodeId } from '#raft';
-import { ref } from '../names.ts';
-
 export const STEADY_EN = {
   writes: 'Steady writes',
   writesMean: 'A client keeps writing at the leader.',
@@ -13,5 +9,4 @@ export const STEADY_EN = {
   count: (acknowledged: number, isSafe: boolean): string => `Acknowledged writes: ${acknowledged}.${isSafe ? ' Lost: 0.' : ''}`,
   missed: (acknowledged: number, missed: number): string => `Acknowledged: ${acknowledged}. A leader lacked ${missed}.`,
   stalled: 'The client is waiting',
-  flowing: (leader: NodeId): string => `${ref.Node(leader)} leads, and commits the steady writes.`,
 };

@@ -1,12 +1,9 @@
-/** Chinese: why no leader can be elected, commit or last. */
-import type { NodeId } from '#raft';
 import type { Words } from '../../catalogue.ts';
 import type { LIVENESS_EN } from '../../en/free-play/liveness.ts';
-import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 import { tight } from '../words.ts';
 
-const oneOf = (ids: readonly NodeId[]): string => (ids.length > 2 ? `${some(ids)} 之一` : ids.map((id) => ref.node(id)).join(' 或'));
+import { oneOf } from './phrases.ts';
 
 export const LIVENESS_ZH: Words<typeof LIVENESS_EN> = {
   noneElectable: '无法选出领导者。',
@@ -21,10 +18,4 @@ export const LIVENESS_ZH: Words<typeof LIVENESS_EN> = {
   alsoStale: (hubs) => tight(`${some(hubs)} 也能连通多数派，但其日志已经落后。`),
   ignored: (voters, leaders, hubs) => tight(`${some(voters)} 仍能收到${some(leaders)} 的消息，因此拒绝为${some(hubs)} 投票。`),
   noLeaderLasts: (deaf) => tight(`没有领导者能长久在任：无论谁当选，${oneOf(deaf)} 都收不到它的消息，于是超时并引发选举。`),
-  leaderFalls: (leader, deaf) => `${ref.node(leader)} 无法长久在任：${ref.node(deaf)} 收不到它的消息，会超时并引发选举。`,
-  leaderMayFall: (leader, deaf) => `${ref.node(leader)} 未必能长久在任：${ref.node(deaf)} 收不到它的消息，可能引发选举。`,
-  rivals: (ids) => tight(`${some(ids)} 收不到彼此的消息，因此轮流超时，迫使对方退位。`),
-  recurring: (deaf) => tight(`${oneOf(deaf)} 一再因收不到领导者的消息而超时，并引发选举。`),
-  caughtUpFirst: (node, term, winner) =>
-    `在此之前，${ref.node(node)} 曾是任期 ${term} 的领导者，并把${ref.node(winner)} 缺少的条目发给了它。`,
 };

@@ -1,7 +1,6 @@
 /** Chinese: the steady client and random faults. */
 import type { Words } from '../../catalogue.ts';
 import type { STEADY_EN } from '../../en/free-play/steady.ts';
-import { ref } from '../names.ts';
 
 export const STEADY_ZH: Words<typeof STEADY_EN> = {
   writes: '持续写入',
@@ -14,5 +13,4 @@ export const STEADY_ZH: Words<typeof STEADY_EN> = {
   count: (acknowledged, isSafe) => `已确认的写入：${acknowledged}。${isSafe ? '丢失：0。' : ''}`,
   missed: (acknowledged, missed) => `已确认：${acknowledged}。领导者缺少 ${missed} 次。`,
   stalled: '客户端正在等待',
-  flowing: (leader) => `${ref.node(leader)} 是领导者，正在不断提交写入。`,
 };

@@ -1,0 +1,124 @@
+/** Describes a set-up in sentences. It reads no frame after the commands, so it cannot give the result away. */
+import type { EntryId } from '#raft';
+import { type Command, type Frame, type FrameNumber, lastIdOf, leaderOf, nodeOf, regionFrame } from '#sim';
+import { commandName, onOneLine } from '../../log/cell-text.ts';
+import { sidesOf } from '../../network/partition.ts';
+import { shapeText } from '../../network/shape.ts';
+import { commandText } from '../../step/commands.ts';
+import { contextOf } from '../../step/context.ts';
+import type { NarratedRun } from '../../step/run.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
+import type { GivenCommand } from '../range/command-scenes.ts';
+
+type Group = [GivenCommand, ...GivenCommand[]];
+
+const SHAPES_NETWORK: ReadonlySet<Command['type']> = new Set(['cut', 'heal', 'partition', 'topology', 'heal-all'] as const);
+/** Consecutive commands of these types share a sentence. */
+const GROUPED: ReadonlySet<Command['type']> = new Set(['crash', 'restart', 'pause', 'resume', 'drop'] as const);
+const MOST_SENTENCES = 4;
+
+const shapesNetwork = ({ command }: GivenCommand): boolean => SHAPES_NETWORK.has(command.type);
+
+/** A file's first commands can precede the start of the nodes, which a picture needs. */
+export function afterBoots(run: NarratedRun, step: FrameNumber): FrameNumber {
+  const isFirstBoot = ({ event, time }: Frame): boolean => event.type === 'boot' && time === 0;
+  let last = step;
+  while (last < (run.ownCommands?.head() ?? 0) && isFirstBoot(run.frame(last + 1))) last += 1;
+  return last;
+}
+
+/** Says who can reach whom, whichever commands have brought that about. Returns undefined if no link is closed. */
+function networkSentence(frame: Frame, text: Catalogue): string | undefined {
+  const shape = shapeText(text, frame);
+  if (shape !== undefined) return text.summary.headline.sentence([shape]);
+  const sides = sidesOf(frame.nodes.length, frame.links).toSorted((a, b) => a.length - b.length);
+  if (sides.length < 2) return undefined;
+  return sides.length > 2 ? text.situation.sides(sides.length) : text.situation.cutOff(sides[0] ?? []);
+}
+
+/** Tells commands in the present tense. Consecutive commands that shape the network are told by their result. */
+export function commandSentences(
+  run: NarratedRun,
+  commands: readonly GivenCommand[],
+  text: Catalogue,
+  most: number = MOST_SENTENCES,
+): readonly string[] {
+  const groups: Group[] = [];
+  for (const given of commands) {
+    const group = groups.at(-1);
+    if (group !== undefined && groupKey(group[0]) === groupKey(given)) group.push(given);
+    else groups.push([given]);
+  }
+  const told = groups.slice(0, most).map((group) => groupSentence(run, group, text));
+  const untold = groups.slice(most).flat().length;
+  return untold > 0 ? [...told, text.situation.more(untold)] : told;
+}
+
+function groupKey(given: GivenCommand): string {
+  const { command, frame } = given;
+  if (shapesNetwork(given)) return 'network';
+  if (command.type === 'request' && command.op.type === 'put') return `put ${command.node}`;
+  return GROUPED.has(command.type) ? command.type : `${frame}`;
+}
+
+function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string {
+  const { situation: words } = text;
+  const [{ command, frame }] = group;
+  if (shapesNetwork(group[0])) return networkSentence(run.frame(afterBoots(run, group.at(-1)?.frame ?? frame)), text) ?? words.healed;
+  const [after, before] = [frame, frame - 1].map((step) => regionFrame(run.frame(step), command.region ?? 1)) as [Frame, Frame];
+  const ids = [...new Set(group.flatMap((each) => ('node' in each.command ? each.command.node : [])))].sort((a, b) => a - b);
+  const isLeader = ids.length === 1 && nodeOf(before.nodes, ids[0] ?? 0)?.state === 'StateLeader';
+  const ordinary = (): string => commandText(contextOf(after, before, text, run.setup()), command);
+  // A command without effect, such as the crash of a node that is down, must not be told as if it had one.
+  if (after.event.type === 'command' && after.event.note !== undefined && group.length === 1) {
+    return text.screen.sentences([ordinary(), text.events.note[after.event.note]]);
+  }
+  switch (command.type) {
+    case 'request': {
+      if (command.op.type === 'get') return words.read(onOneLine(command.op.key), command.node);
+      if (command.op.type !== 'put') return ordinary();
+      const names = group.flatMap((each) => (each.command.type === 'request' ? commandName(text, each.command.op) : []));
+      return words.write(names, command.node);
+    }
+    case 'crash':
+      return isLeader ? words.leaderCrashes(command.node) : words.atNodes.crash(ids);
+    case 'timeout':
+    case 'campaign':
+      return isLeader ? ordinary() : words.atNodes[command.type](ids);
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return words.atNodes[command.type](ids);
+    case 'drop':
+      return group.length > 1 ? words.dropped(group.length) : ordinary();
+    default:
+      return ordinary();
+  }
+}
+
+/** Says what holds at a step and matters for a prediction, apart from what `commands` are about to say. */
+export function stateSentences(
+  run: NarratedRun,
+  step: FrameNumber,
+  text: Catalogue,
+  commands: readonly GivenCommand[] = [],
+): readonly string[] {
+  const { situation: words } = text;
+  const frame = run.frame(step);
+  const leader = leaderOf(frame);
+  const isLed = leader?.health === 'up';
+  const named = commands.flatMap(({ command }) => (command.type === 'crash' || command.type === 'restart' ? command.node : []));
+  const down = frame.nodes.filter(({ id, health, incarnation }) => health === 'down' && incarnation > 0 && !named.includes(id));
+  const best = frame.nodes.filter(({ log }) => frame.nodes.every((other) => !isAhead(lastIdOf(other.log), lastIdOf(log))));
+  const namesLogs = !isLed && run.setup().given !== undefined && best.length < frame.nodes.length;
+  return [
+    isLed ? words.leads(leader.id, leader.term) : undefined,
+    namesLogs ? words.bestLogs(best.map(({ id }) => id)) : undefined,
+    down.length > 0 ? words.down(down.map(({ id }) => id)) : undefined,
+    commands.some(shapesNetwork) ? undefined : networkSentence(frame, text),
+  ].filter((sentence) => sentence !== undefined);
+}
+
+function isAhead(a: EntryId, b: EntryId): boolean {
+  return a.term === b.term ? a.index > b.index : a.term > b.term;
+}

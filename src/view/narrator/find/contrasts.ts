@@ -1,0 +1,173 @@
+/** Pairs the claims of two runs that are about the same thing. The most telling pair in which they differ is the comparison's headline. */
+import { mapPair, otherSide, type Pair, type Side } from '#sim';
+import { mainViolation } from '../../step/harm.ts';
+import type { Account, NodeAccount } from '../../summary/account.ts';
+import { type Aspect, type Difference, differingKey, ownRequests, worstLag } from '../../summary/differences.ts';
+import type { Leadership, RequestFate } from '../../summary/facts.ts';
+import { WRITES_UNDER_WAY } from '../../summary/returns.ts';
+import { commitAt } from '../../summary/summary.ts';
+import type { Claim } from '../claims/claim.ts';
+import type { Role } from '../claims/roles.ts';
+import { catchUp, followerPart, overwrote, pastLag, presentLag } from './followers.ts';
+import type { Range } from './range.ts';
+import { asksTheSame, type RequestPair } from './request-pairs.ts';
+import { resultOf } from './requests.ts';
+
+export interface Contrast {
+  readonly role: Role;
+  /** The run whose sentence is the headline. */
+  readonly side: Side;
+  /** What each run has to say. Each claim is a sentence, unless `isHeadline` makes them the clauses of one. */
+  readonly claims: Pair<readonly Claim[]>;
+  readonly isHeadline?: true;
+}
+
+export interface Compared {
+  readonly ranges: Pair<Range>;
+  readonly accounts: Pair<Account>;
+}
+
+/** One run's view of a difference. */
+interface Scope extends Compared {
+  readonly side: Side;
+  readonly own: Account;
+  readonly range: Range;
+  /** The nodes that differ, as this run has them. */
+  readonly concerned: readonly NodeAccount[];
+}
+
+const inThisRun = (claim: Claim): Claim => ({ type: 'in-this-run', claim });
+const idsOf = (nodes: readonly NodeAccount[]): readonly number[] => nodes.map(({ id }) => id);
+
+const CLAIMS: Readonly<Record<Aspect, (scope: Scope) => Claim>> = {
+  safety: ({ own }) => ({ type: 'any-violation', isViolated: own.violations.length > 0 }),
+  requests: ownRequestsClaim,
+  service: ({ own }) => ({ type: 'service', service: own.service }),
+  steady: ({ own }) => ({ type: 'steady-acknowledged', count: own.steady.acknowledged }),
+  'no-majority': ({ own }) => ({ type: 'time-without-majority', time: own.outage['no-majority'] }),
+  leaders: ({ own }) => ({ type: 'win-count', count: own.wins.length }),
+  'no-leader': ({ own }) => ({ type: 'time-without-commits', time: own.outage['no-leader'] }),
+  members: ({ own: { voters, learners } }) => ({ type: 'members', voters, learners }),
+  status: ({ concerned }) => ({ type: 'status', node: (concerned[0] as NodeAccount).id, status: (concerned[0] as NodeAccount).status }),
+  overwrites: ({ own }) => overwrote(own.overwrites),
+  behind: (scope) => {
+    const { accounts, side, concerned } = scope;
+    const lacking = concerned.filter(({ lacks }) => lacks > 0);
+    if (lacking.length === 0) return { type: 'has-committed', nodes: idsOf(concerned) };
+    const isSlight = lacking.every(({ id, lacks }) => lacks <= WRITES_UNDER_WAY && accounts[otherSide(side)].nodes[id - 1]?.lacks === 0);
+    return isSlight ? catchUp('behind', idsOf(lacking)) : behind(scope, lacking);
+  },
+  'past-lag': (scope) => {
+    const { range, concerned } = scope;
+    const fallen = concerned.filter((node) => (node.pastLag?.count ?? 0) > WRITES_UNDER_WAY);
+    if (fallen.length > 0) return { type: 'fell-behind', parts: fallen.map((node) => pastLag(range.run, node)) };
+    const cutOff = concerned.filter((node) => worstLag(node) > WRITES_UNDER_WAY);
+    return cutOff.length > 0 ? behind(scope, cutOff) : { type: 'kept-up', nodes: idsOf(concerned) };
+  },
+  snapshot: ({ concerned }) => {
+    const installers = idsOf(concerned.filter(({ hasInstalledSnapshot }) => hasInstalledSnapshot));
+    return installers.length === 0
+      ? { type: 'no-snapshot', nodes: idsOf(concerned) }
+      : { type: 'installed', parts: installers.map(followerPart) };
+  },
+  commit: ({ own }) => ({ type: 'committed-up-to', index: own.commit }),
+  values: ({ accounts, own }) => {
+    const key = differingKey(accounts) ?? '';
+    return { type: 'value', key, value: own.applier?.pairs.get(key) };
+  },
+};
+
+/** Returns what each run has to say about a difference between the accounts. */
+export function differenceClaims(compared: Compared, { aspect, nodes }: Difference): Pair<Claim> {
+  return mapPair(compared.accounts, (own, side) => {
+    const concerned = own.nodes.filter(({ id }) => nodes.includes(id));
+    return CLAIMS[aspect]({ ...compared, side, own, range: compared.ranges[side], concerned });
+  });
+}
+
+function behind({ range }: Scope, nodes: readonly NodeAccount[]): Claim {
+  return { type: 'behind', parts: nodes.map((node) => presentLag(range.run, range.to, node)) };
+}
+
+/** Tells the requests that only one branch has. A committed one matters most. */
+function ownRequestsClaim({ accounts, side, own, range }: Scope): Claim {
+  const unmatched = ownRequests(accounts);
+  const mains = mapPair(unmatched, (fates) => fates.findLast(({ committed }) => committed) ?? fates.at(-1));
+  const main = mains[side];
+  if (main === undefined) {
+    const request = mains[otherSide(side)] as RequestFate;
+    return inThisRun({ type: 'not-requested', request, isRepeat: own.requests.some((fate) => asksTheSame([fate, request])) });
+  }
+  const requests = unmatched[side].filter(({ committed, kind }) => committed && kind.type === 'write');
+  if (requests.length < 2) return inThisRun(resultOf(range, main));
+  return { type: 'only-in-this-run', claim: { type: 'verdict', requests, verdict: 'committed' } };
+}
+
+/** The same violation at another node is no difference. */
+export function violationContrasts(ranges: Pair<Range>, headlines: Pair<readonly Claim[]>): readonly Contrast[] {
+  const violated = mapPair(ranges, ({ summary }) => mainViolation(summary.violations)?.property);
+  if (violated[0] === violated[1]) return [];
+  const claims = mapPair(headlines, (headline, side): readonly Claim[] =>
+    violated[side] ? headline : [{ type: 'nothing', line: 'safety' }],
+  );
+  return [{ role: 'other-violation', side: violated[1] ? 1 : 0, claims, isHeadline: true }];
+}
+
+/** The latest request comes first. A few milliseconds can decide its fate, so the claims say nothing beyond these two runs. */
+export function requestContrasts(ranges: Pair<Range>, requests: readonly RequestPair[]): readonly Contrast[] {
+  return requests.toReversed().flatMap(([ours, theirs]): readonly Contrast[] => {
+    if (ours === undefined || theirs === undefined) return [];
+    return [{ role: 'other-verdict', side: 1, claims: mapPair([ours, theirs], (fate, side) => [inThisRun(resultOf(ranges[side], fate))]) }];
+  });
+}
+
+/** States the first leadership that only one run has, or that ended differently. Which node wins, and in which term, is chance. */
+export function leaderContrasts(ranges: Pair<Range>): readonly Contrast[] {
+  const all = mapPair(ranges, ({ summary }) => summary.leaders);
+  for (let position = 0; position < Math.max(all[0].length, all[1].length); position += 1) {
+    const [ours, theirs] = mapPair(all, (leaders) => leaders[position]);
+    if (ours === undefined || theirs === undefined) {
+      const winOf = (leaders: readonly Leadership[]): readonly Claim[] => {
+        const leader = leaders[position];
+        return [
+          leader ? { type: 'won-term', node: leader.node, term: leader.term } : { type: 'none-elected', term: leaders.at(-1)?.term ?? 0 },
+        ];
+      };
+      return [{ role: 'other-leader', side: 1, claims: mapPair(all, winOf) }];
+    }
+    if (ours.end?.cause === theirs.end?.cause) continue;
+    const claims = mapPair([ours, theirs], (leadership): readonly Claim[] => [{ type: 'leadership', leadership }]);
+    return [{ role: 'other-leader', side: theirs.end === undefined ? 0 : 1, claims }];
+  }
+  return [];
+}
+
+/** Finds an index at which the runs have committed different given entries. A leader's no-op and an omitted write are no difference. */
+export function entryContrasts(ranges: Pair<Range>): readonly Contrast[] {
+  const rows = ranges.flatMap(({ run }) => run.setup().given ?? []);
+  const length = Math.max(0, ...rows.map(({ entries }) => entries.length));
+  for (let index = 1; index <= length; index += 1) {
+    const [ours, theirs] = mapPair(ranges, ({ run, to }) => commitAt(run, index, to)?.term);
+    if (ours === undefined || theirs === undefined || ours === theirs) continue;
+    if (!rows.some(({ entries }) => [ours, theirs].includes(entries[index - 1]?.term ?? 0))) continue;
+    return [
+      { role: 'other-entry', side: 1, claims: mapPair([ours, theirs], (term) => [inThisRun({ type: 'committed-entry', index, term })]) },
+    ];
+  }
+  return [];
+}
+
+/** States the most important of the differences between the accounts. */
+export function accountContrasts(compared: Compared, differences: readonly Difference[]): readonly Contrast[] {
+  const [main] = differences;
+  if (main === undefined) return [];
+  // These could be taken for general claims, but a few milliseconds can decide them.
+  const isOfThisRun = main.aspect === 'commit' || main.aspect === 'values';
+  const own = mapPair(differenceClaims(compared, main), (claim) => (isOfThisRun ? inThisRun(claim) : claim));
+  // An outage explains a count of writes, so the run that had it comes second, where there is room for both.
+  const outage = main.aspect === 'steady' ? differences.find(({ aspect }) => aspect === 'no-majority') : undefined;
+  const [ours, theirs] = mapPair(compared.accounts, (account) => account.outage['no-majority']);
+  const worse: Side = ours > theirs ? 0 : 1;
+  const claims = mapPair(own, (claim, side) => (outage && side === worse ? [claim, differenceClaims(compared, outage)[side]] : [claim]));
+  return [{ role: 'other-account', side: outage === undefined ? 1 : otherSide(worse), claims }];
+}

@@ -1,0 +1,72 @@
+/** Finds who has won, and that a leader has stayed. */
+import { type FrameNumber, leaderOf } from '#sim';
+import { newcomersOf } from '../../step/configurations/newcomers.ts';
+import type { Leadership } from '../../summary/facts.ts';
+import { type Candidate, type Claim, found } from '../claims/claim.ts';
+import type { Instance } from '../claims/instances.ts';
+import { currentLeadership, hasRunningLeader, latestCommand, MANY, type Range, winsAfter } from './range.ts';
+import { steadyCount } from './requests.ts';
+import { isServingState } from './state.ts';
+
+export function coverOfWins(wins: readonly Pick<Leadership, 'term'>[]): readonly Instance[] {
+  return wins.map(({ term }): Instance => `term ${term}`);
+}
+
+export function coverOfLeader({ frame }: Range): readonly Instance[] {
+  return coverOfWins([{ term: leaderOf(frame)?.term ?? 0 }]);
+}
+
+/** Names the leader that has won after the step `since` and still leads, or counts the leaders. */
+export function newLeader(range: Range, since: FrameNumber): Candidate {
+  const { run, summary, frame } = range;
+  const wins = winsAfter(range, since);
+  const current = currentLeadership(range);
+  const winner = wins.find((win) => win === current);
+  if (wins.length >= MANY) {
+    const time = frame.time - run.frame(since).time;
+    const latest = winner ?? (wins.at(-1) as Leadership);
+    const about = { nodes: [latest.node], step: (latest.end ?? latest).frame };
+    return { type: 'many-leaders', count: wins.length, time, role: 'many-leaders', about, covers: coverOfWins(wins) };
+  }
+  if (winner === undefined) return undefined;
+  const { node, term } = winner;
+  const traits = { role: 'takeover', about: { nodes: [node], step: winner.frame }, covers: coverOfWins([winner]) } as const;
+  const earlier = summary.leaders.findLast((each) => each.term < term);
+  if (earlier === undefined) return { type: 'elected', node, term, ...traits };
+  return { type: earlier.node === node ? 'reelected' : 'took-over', node, ...traits };
+}
+
+/** A stale leader explains why a request is stuck, however long ago it was replaced. */
+export function replacement(range: Range): Candidate {
+  const current = currentLeadership(range);
+  const hasStaleLeader = range.summary.leaders.some((leader) => leader.end === undefined && leader !== current);
+  return current && hasStaleLeader
+    ? { type: 'took-over', node: current.node, role: 'replacement', covers: coverOfLeader(range) }
+    : undefined;
+}
+
+/** Returns what can be said of a leader that has not changed since the latest command. It is empty unless that leader serves. */
+export function stayingLeader(range: Range): readonly Claim[] {
+  const { run, summary, state, frame } = range;
+  const leadership = currentLeadership(range);
+  if (leadership === undefined || !hasRunningLeader(range) || !isServingState(state)) return [];
+  const { node } = leadership;
+  const since = latestCommand(range);
+  const covers = coverOfLeader(range);
+  const ledThroughout = leadership.frame <= (summary.commands[0] ?? summary.from);
+  const leader: Claim = { type: ledThroughout ? 'led-throughout' : 'leads', node, role: 'leader', covers };
+  const { event } = run.frame(since);
+  const newcomers = event.type === 'command' && event.command.type === 'add-machine' ? newcomersOf(frame) : [];
+  const winners = summary.leaders.filter((each) => each.frame >= since).map((each) => each.node);
+  const lost = summary.campaigns.filter((each) => each.frame >= since && each.node !== node && !winners.includes(each.node));
+  const rivals = summary.commands.length === 0 ? [] : lost.map((each) => each.node);
+  const wereCandidates = lost.every(({ terms }) => terms.length > 0);
+  const writes = summary.steady?.acknowledged ? steadyCount(summary.steady, frame) : undefined;
+  return found(
+    leader,
+    newcomers.length > 0 && { type: 'not-members', nodes: newcomers, role: 'newcomers' },
+    writes && { type: 'leader-with-writes', leader, writes, role: 'leader-with-writes', covers },
+    rivals.length > 0 && ledThroughout && { type: 'stayed', node, rivals, wereCandidates, role: 'stayed', covers },
+    rivals.length > 0 && { type: 'not-elected', nodes: rivals, role: 'rivals' },
+  );
+}

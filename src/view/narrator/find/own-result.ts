@@ -1,0 +1,104 @@
+/** Finds the result of a scene that has brought no new fault, no request and no election. That its leader has stayed is no news. */
+import { type Command, type CommandType, type EventKind, type FrameNumber, nodeIn, nodeOf } from '#sim';
+import type { NarratedRun } from '../../step/run.ts';
+import { accountsAround } from '../../summary/account.ts';
+import type { Candidate, Claim } from '../claims/claim.ts';
+import type { GivenCommand } from '../range/command-scenes.ts';
+import { caughtUp } from './changes.ts';
+import { catchUp, coverOfOverwrites, isStaged, repairs, repairsIn } from './followers.ts';
+import { isSound, type Range } from './range.ts';
+
+/** After these, the scene is about the arrival of their message. */
+const SENDINGS: ReadonlySet<CommandType> = new Set(['release', 'duplicate', 'deliver', 'delay'] as const);
+/** In Manual, these only move the run on. */
+const DELIVERIES: ReadonlySet<CommandType> = new Set(['deliver', 'deliver-all', 'release'] as const);
+/** The steps to which a leader's heartbeat in Manual can lead, the most important first. */
+const AFTER_HEARTBEAT: readonly EventKind[] = ['term-commit', 'commit', 'repair', 'store', 'append', 'learn-commit'];
+
+export function ownResultOf(range: Range): Candidate {
+  const { run, from, summary } = range;
+  if (!isSound(range) || summary.faults.some(({ frame }) => frame > from)) return undefined;
+  const commands = summary.commands.flatMap((frame) => {
+    const { event } = run.frame(frame);
+    return event.type === 'command' ? { frame, command: event.command } : [];
+  });
+  const step = decisiveStep(range, commands);
+  // An overwrite after rejections is only the end of a repair.
+  const endsRepair = step !== undefined && run.keyEvents().at(step)?.kind === 'repair' && summary.rejections.length > 0;
+  const repair = isStaged(range) && repairsIn(range).length > 0 ? repairs(range) : undefined;
+  return caughtUpNodes(range, commands) ?? (endsRepair ? repair : undefined) ?? (step === undefined ? repair : stepClaim(range, step));
+}
+
+/** Finds the running members that were behind, and have caught up. */
+function caughtUpNodes({ run, summary }: Range, commands: readonly GivenCommand[]): Candidate {
+  const nodes = caughtUp(accountsAround(run, summary));
+  const installers = nodes.filter(({ hasInstalledSnapshot }) => hasInstalledSnapshot);
+  if (installers.length > 0)
+    return catchUp(
+      'snapshot',
+      installers.map(({ id }) => id),
+    );
+  // Other copies arrive regardless of a drop, which has a reason of its own.
+  const hasDrop = commands.some(({ command }) => command.type === 'drop');
+  return nodes.length === 0 || hasDrop
+    ? undefined
+    : catchUp(
+        'entries',
+        nodes.map(({ id }) => id),
+      );
+}
+
+function stepClaim(range: Range, step: FrameNumber): Claim {
+  const { run } = range;
+  const key = run.keyEvents().at(step);
+  const { event, facts } = run.frame(key?.decision ?? step);
+  const about = { nodes: [nodeIn(run.frame(step))], step };
+  // The line above the headline already names the command.
+  if (event.type === 'command') {
+    const taken = facts.find((fact) => fact.type === 'SnapshotTaken');
+    if (taken !== undefined) return { type: 'took-snapshot', node: event.node, index: taken.snapshot.index, about };
+    if ('peer' in event.command) return { type: 'probing', leader: event.command.node, node: event.command.peer, about };
+  }
+  return { type: 'step', step, part: 'headline', about, covers: key?.kind === 'repair' ? coverOfOverwrites(range) : [] };
+}
+
+/** Returns the one step that shows what the last command did. */
+function decisiveStep({ run, to }: Range, commands: readonly GivenCommand[]): FrameNumber | undefined {
+  const movesOn = ({ frame, command: { type } }: GivenCommand): boolean =>
+    type === 'manual' || (run.frame(frame).manual !== undefined && DELIVERIES.has(type));
+  const last = commands.findLast((given) => !movesOn(given));
+  // A scene of deliveries alone is told like the deliveries after a heartbeat.
+  return last === undefined ? mostImportantStep(run, commands[0]?.frame ?? to, to) : stepAfter(run, last, to);
+}
+
+/** Returns the step that shows what a command did. */
+function stepAfter(run: NarratedRun, { frame, command }: GivenCommand, to: FrameNumber): FrameNumber | undefined {
+  if (command.type === 'snapshot') return run.frame(frame).facts.some(({ type }) => type === 'SnapshotTaken') ? frame : undefined;
+  if (command.type === 'report-unreachable' || command.type === 'report-snapshot') {
+    const stateAt = (step: FrameNumber): string | undefined =>
+      nodeOf(run.frame(step).nodes, command.node)?.progress.find(({ id }) => id === command.peer)?.state;
+    return stateAt(frame - 1) !== 'StateProbe' && stateAt(frame) === 'StateProbe' ? frame : undefined;
+  }
+  if (command.type === 'timeout') return mostImportantStep(run, frame, to);
+  return SENDINGS.has(command.type) ? keySteps(run, frame, to).findLast((step) => isArrival(run, step, command)) : undefined;
+}
+
+function mostImportantStep(run: NarratedRun, from: FrameNumber, to: FrameNumber): FrameNumber | undefined {
+  if (run.frame(from).manual === undefined) return undefined;
+  const steps = keySteps(run, from, to);
+  const latestOfEachKind = AFTER_HEARTBEAT.map((kind) => steps.findLast((step) => run.keyEvents().at(step)?.kind === kind));
+  return latestOfEachKind.find((step) => step !== undefined);
+}
+
+function keySteps(run: NarratedRun, from: FrameNumber, to: FrameNumber): readonly FrameNumber[] {
+  const steps = run.keyEvents().frames();
+  return steps.filter((step) => step > from && step <= to);
+}
+
+/** True if the command's message, or a copy of it, arrives. A late heartbeat is told better by the leader that has stayed. */
+function isArrival(run: NarratedRun, step: FrameNumber, command: Command): boolean {
+  const { event } = run.frame(run.keyEvents().at(step)?.decision ?? step);
+  if (event.type !== 'deliver' || !('message' in command)) return false;
+  const { id, copyOf, message } = event.flight;
+  return (id === command.message || copyOf === command.message) && !message.type.startsWith('MsgHeartbeat');
+}

@@ -1,0 +1,110 @@
+/** The reasons of scenes whose subject is a leader that has stepped down or has stayed. */
+import type { NodeId, Term } from '#raft';
+import { entryAt, isRunning, leaderOf, type NodeView } from '#sim';
+import { couldReachMajority } from '../../../step/elections/failed-election.ts';
+import { holdsWrite } from '../../../step/entry-names.ts';
+import { carriesEntry } from '../../../step/replication/resent.ts';
+import type { Leadership } from '../../../summary/facts.ts';
+import type { Loss } from '../../../summary/losses.ts';
+import { leadersUpTo, lossesBetween } from '../../../summary/summary.ts';
+import type { Candidate, Claim } from '../../claims/claim.ts';
+import { acknowledgersOf } from '../../range/leader-states.ts';
+import type { SceneScope } from '../news.ts';
+import { isSound } from '../range.ts';
+import { rule } from '../state.ts';
+import { absencesOf, absentVoters, isCutOffFromMajority } from './absent-voters.ts';
+import { interruption, type Reason, twoSentences } from './choices.ts';
+import { fallClaim, fallIn } from './falls.ts';
+import { resentCopies } from './lost-messages.ts';
+import { stalledFollower } from './stalled.ts';
+
+export function stepDownReason(scope: SceneScope, leadership: Leadership): Reason {
+  return twoSentences(fallClaim(fallIn(scope, leadership)), [stepDown(scope, leadership)]);
+}
+
+/** Gives the recorded cause of a step-down. */
+export function stepDown({ run, to }: SceneScope, { node, end }: Leadership): Candidate {
+  switch (end?.cause) {
+    case 'later-term':
+      return end.by === 0 ? undefined : { type: 'learned-term', node, sender: end.by, term: end.term };
+    case 'transfer':
+      return { type: 'handed-over', node, to: leadersUpTo(run, to).find(({ term }) => term === end.term)?.node ?? 0 };
+    case 'no-quorum':
+      return { type: 'lost-quorum', node };
+    case 'removed':
+      return { type: 'left-voters', node };
+    default:
+      return undefined;
+  }
+}
+
+/** The reason for a leader that has stayed. */
+export function leaderReason(scope: SceneScope, rivals: readonly NodeId[]): Reason {
+  const leader = leaderOf(scope.frame);
+  if (!isRunning(leader)) return interruption(scope);
+  return interruption(scope) ?? deniedRival(scope, rivals) ?? harmlessDrop(scope, leader) ?? countOfVoters(scope, leader);
+}
+
+/** Steady writes need no explanation unless a voter is absent. */
+export function steadyWritesReason(scope: SceneScope): Reason {
+  const leader = leaderOf(scope.frame);
+  if (!isRunning(leader)) return interruption(scope);
+  return interruption(scope) ?? harmlessDrop(scope, leader) ?? (absentVoters(scope, leader) && countOfVoters(scope, leader));
+}
+
+/** Counts the voters that can acknowledge the leader's entries, and names the others. */
+export function countOfVoters(scope: SceneScope, leader: NodeView): Reason {
+  const { run, frame, state } = scope;
+  const count: Claim = { type: 'acknowledgers', leader: leader.id, reached: acknowledgersOf(frame, run.setup(), leader) };
+  const absent = absentVoters(scope, leader);
+  const absentIds = absencesOf(frame, run.setup(), leader).flatMap(({ nodes }) => nodes);
+  // The count includes a stalled follower whose links work, so the two sentences would contradict each other.
+  const counted = state?.type === 'leader-alone' ? undefined : stalledFollower(scope, (id) => !absentIds.includes(id));
+  if (counted !== undefined) return twoSentences(counted, [absent]);
+  // The sentence about a filter is more exact, but it names only one node.
+  const onlyAbsentee = stalledFollower(scope, (id) => absentIds.length === 1 && absentIds.includes(id));
+  return twoSentences(count, [onlyAbsentee, absent]);
+}
+
+/** Says that a node still acts as the leader although another has won a later term. It names a pause or a partition that keeps it so. */
+export function replacedLeader(scope: SceneScope, node: NodeView | undefined): Candidate {
+  if (node === undefined || replacingTerm(scope, node) === undefined) return undefined;
+  if (node.paused) return { type: 'paused-leader', node: node.id, term: node.term };
+  return isCutOffFromMajority(scope, node) ? { type: 'cut-off-leader', node: node.id, term: node.term } : staleLeader(scope, node);
+}
+
+/** Like `replacedLeader`, but it names the later term instead of a fault. */
+export function staleLeader(scope: SceneScope, node: NodeView): Candidate {
+  const term = replacingTerm(scope, node);
+  return term === undefined || !isSound(scope) ? undefined : { type: 'stale-leader', node: node.id, term: node.term, laterTerm: term };
+}
+
+/** Returns the latest term that has had a leader, if the node leads an earlier one. */
+function replacingTerm({ run, to }: SceneScope, { health, state, term }: NodeView): Term | undefined {
+  const latestTerm = Math.max(...leadersUpTo(run, to).map((leader) => leader.term));
+  return health === 'up' && state === 'StateLeader' && latestTerm > term ? latestTerm : undefined;
+}
+
+// The sentences about a leader that has stayed.
+
+/** A rival that could not reach a majority would have lost without any denial. */
+function deniedRival({ run, summary }: SceneScope, rivals: readonly NodeId[]): Candidate {
+  const denied = summary.campaigns.find((lost) => rivals.includes(lost.node) && lost.denial !== undefined && couldReachMajority(run, lost));
+  return denied && { type: 'campaigned', campaigns: denied };
+}
+
+/** Explains why messages of the leader that the user has dropped started no election. */
+function harmlessDrop(scope: SceneScope, leader: NodeView): Reason {
+  const { run, from, to, summary } = scope;
+  const dropped = lossesBetween(run, from, to).filter(({ flight }) => flight.lostBy === 'dropped' && flight.message.from === leader.id);
+  if (dropped.length === 0 || summary.campaigns.length > 0 || !isSound(scope)) return undefined;
+  return twoSentences(rule('awaits-timeout'), [resentWrite(scope, leader, dropped)]);
+}
+
+function resentWrite(scope: SceneScope, leader: NodeView, dropped: readonly Loss[]): Candidate {
+  const entry = dropped.flatMap(({ flight }) => flight.message.entries).at(-1);
+  const write = entry && entryAt(leader.log, entry.index);
+  if (entry === undefined || !holdsWrite(write)) return undefined;
+  const copies = dropped.filter(({ flight }) => carriesEntry(flight.message, entry));
+  return resentCopies(scope, entry, copies, write);
+}

@@ -1,0 +1,49 @@
+/** The reasons of scenes whose subject is a node that has come back, or the state in which the run has settled. */
+import type { NodeId } from '#raft';
+import { followsRaft, halvesOf } from '#sim';
+import { configurationOf } from '../../../network/reach.ts';
+import type { CatchUp } from '../../../summary/facts.ts';
+import { type Candidate, found } from '../../claims/claim.ts';
+import type { SceneScope } from '../news.ts';
+import { isSound } from '../range.ts';
+import { dividedVoters, rule, stateClaims } from '../state.ts';
+import { interruption, type Reason, twoSentences } from './choices.ts';
+import { countOfVoters, replacedLeader } from './leaders.ts';
+import { stalledFollower } from './stalled.ts';
+import { unneededSnapshot } from './unneeded-snapshot.ts';
+
+export function catchUpReason(scope: SceneScope, catchUp: CatchUp): Reason {
+  if (catchUp === 'behind') return stalledFollower(scope, (id) => isBehind(scope, id)) ?? interruption(scope) ?? lagOfReturnedNodes(scope);
+  if (!isSound(scope)) return undefined;
+  return catchUp === 'entries' ? (unneededSnapshot(scope) ?? rule('sends-entries')) : rule('sends-snapshot');
+}
+
+export function stateReason(scope: SceneScope): Reason {
+  const { run, state, frame } = scope;
+  if (state === undefined) return interruption(scope);
+  if (state.type === 'leader-alone') return countOfVoters(scope, state.leader);
+  const replaced = state.type === 'stale-leader' ? replacedLeader(scope, state.leader) : undefined;
+  if (replaced !== undefined) return twoSentences(division(scope) ?? replaced, [division(scope) && replaced]);
+  const own = stateClaims(state, frame);
+  // That a healthy leader stays would be wrong advice in a scene that further commands follow.
+  const statesRule = followsRaft(run.setup()) && state.type !== 'healthy' && state.type !== 'log-cannot-win';
+  const [first, ...others] = found(...own.facts, statesRule && own.rule);
+  return twoSentences(first, others);
+}
+
+/** True if the node has returned, but has not caught up. */
+function isBehind({ summary }: SceneScope, id: NodeId): boolean {
+  return summary.returns.some(({ node, catchUp }) => node === id && catchUp === 'behind');
+}
+
+function lagOfReturnedNodes(scope: SceneScope): Candidate {
+  const { state, frame } = scope;
+  return state?.type === 'behind' && state.nodes.some((id) => isBehind(scope, id)) ? stateClaims(state, frame).facts[0] : undefined;
+}
+
+/** Returns undefined unless a partition leaves no side with a majority of running voters. */
+function division({ frame }: SceneScope): Candidate {
+  const sides = dividedVoters(frame);
+  const voters = halvesOf(configurationOf(frame), () => true);
+  return sides.length === 0 ? undefined : { type: 'divided', sides, voters };
+}

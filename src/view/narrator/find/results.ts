@@ -1,0 +1,46 @@
+/** Decides which differences between the accounts of two runs are results of the change, and not the change itself or chance. */
+import type { NodeId } from '#raft';
+import type { Pair } from '#sim';
+import type { Account } from '../../summary/account.ts';
+import { type Aspect, type Difference, differences } from '../../summary/differences.ts';
+
+/** After a violation, no entry can be relied on as committed. */
+const OF_COMMITS: readonly Aspect[] = ['behind', 'past-lag', 'commit', 'values'];
+const OF_FOLLOWERS: readonly Aspect[] = ['behind', 'past-lag', 'snapshot'];
+
+/** Between branches, other commands are the point. Elsewhere, what the change does by itself is no result. */
+export function resultDifferences(accounts: Pair<Account>, isBranch: boolean): readonly Difference[] {
+  const [first, second] = accounts;
+  const hasViolation = accounts.some(({ violations }) => violations.length > 0);
+  const haveSameSteadyWrites = `${first.steady.intervals}` === `${second.steady.intervals}`;
+  const haveSameWrites = first.requests.length === second.requests.length && haveSameSteadyWrites;
+  const isGiven: Partial<Record<Aspect, boolean>> = {
+    requests: true,
+    members: true,
+    values: !haveSameWrites,
+    steady: !haveSameSteadyWrites,
+  };
+  const isResult = (aspect: Aspect, id: NodeId): boolean => {
+    const [ours, theirs] = [first.nodes[id - 1], second.nodes[id - 1]];
+    if (ours === undefined || theirs === undefined) return false;
+    const both = [ours, theirs];
+    if (aspect === 'status') return isBranch || both.some(({ status }) => status === 'stopped');
+    if (!both.every(({ isMember, status }) => isMember && (isBranch || status === 'running'))) return false;
+    // If one run has a write less, a follower that is cut off there only has less to lack.
+    return aspect !== 'behind' || (ours.lacks !== theirs.lacks && (isBranch || haveSameWrites || both.some(({ lag }) => lag)));
+  };
+  return differences(accounts).flatMap(({ aspect, nodes }) => {
+    if ((!isBranch && isGiven[aspect]) || (hasViolation && OF_COMMITS.includes(aspect))) return [];
+    const results = nodes.filter((id) => isResult(aspect, id));
+    return nodes.length === 0 || results.length > 0 ? { aspect, nodes: results } : [];
+  });
+}
+
+/**
+ * Drops the differences that another winner explains. Under the same faults, it depends on the leader which follower is behind a faulty
+ * link, and who wins is chance.
+ */
+export function withoutChance([first, second]: Pair<Account>, found: readonly Difference[]): readonly Difference[] {
+  const haveSameWinners = first.wins.every(({ node }, position) => node === second.wins[position]?.node);
+  return haveSameWinners ? found : found.filter(({ aspect }) => !OF_FOLLOWERS.includes(aspect));
+}

@@ -1,0 +1,54 @@
+/** Words a comparison. */
+import { type FrameNumber, mapPair, type Pair, type Side } from '#sim';
+import type { NarratedRun } from '../../step/run.ts';
+import type { Catalogue } from '../../text/catalogue.ts';
+import type { Sentence } from '../../text/references.ts';
+import { type ComparisonSetup, type PairRuler, tellComparison } from '../tell-comparison.ts';
+import { Words } from './words.ts';
+
+export interface ComparedLine {
+  readonly key: string;
+  readonly label: string;
+  /** Undefined where a run has nothing to say. */
+  readonly cells: Pair<{ readonly text: Sentence; readonly step: FrameNumber } | undefined>;
+  readonly differs: boolean;
+}
+
+export interface ComparisonText {
+  readonly headlines: Pair<Sentence>;
+  readonly hasViolation: Pair<boolean>;
+  /** The steps that state the outcomes. No key event lies between them and the end of the summaries. */
+  readonly steps: Pair<FrameNumber>;
+  /** In reading order. */
+  readonly lines: readonly ComparedLine[];
+  readonly differs: boolean;
+  /** The most important difference: what each run has to say about it, and the run whose sentence is the headline. */
+  readonly contrast: { readonly side: Side; readonly sentences: Pair<Sentence> } | undefined;
+}
+
+export function pairRuler(runs: Pair<NarratedRun>, text: Catalogue): PairRuler & { readonly sides: Pair<Words> } {
+  const sides = mapPair(runs, (run) => new Words(run, text));
+  return { sides, readsTheSame: ([ours, theirs]) => (ours && sides[0].plain(ours)) === (theirs && sides[1].plain(theirs)) };
+}
+
+export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>, text: Catalogue): ComparisonText {
+  const ruler = pairRuler(setup.runs, text);
+  const { sides } = ruler;
+  const { ranges, headlines, rows, differs, contrast, steps } = tellComparison(setup, frames, ruler);
+  return {
+    headlines: mapPair(headlines, (claims, side) => sides[side].headline(claims)),
+    hasViolation: mapPair(ranges, ({ summary }) => summary.violations.length > 0),
+    steps,
+    lines: rows.map((row) => {
+      const label = sides[0].label(row.subject);
+      const key = [row.kind, row.key ?? [], row.kind === 'request' ? label : []].flat().join(' ');
+      const cells = mapPair(row.cells, (cell, side) => cell && { text: sides[side].sentences(cell.claims), step: cell.step });
+      return { key, label, cells, differs: row.differs };
+    }),
+    differs,
+    contrast: contrast && {
+      side: contrast.side,
+      sentences: mapPair(contrast.claims, (claims, side) => sides[side][contrast.isHeadline ? 'headline' : 'sentences'](claims)),
+    },
+  };
+}

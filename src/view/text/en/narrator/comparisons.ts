@@ -1,0 +1,24 @@
+/** English: the claims that only a comparison makes. */
+import type { ComparisonFacts } from '../../../narrator/claims/comparisons.ts';
+import type { Clauses } from '../../../narrator/claims/wording.ts';
+import { verb } from '../free-play/phrases.ts';
+import { ref } from '../names.ts';
+import { some } from '../reasons.ts';
+import { ENDS, winCount } from './leaders.ts';
+
+export const COMPARISONS_EN: Clauses<ComparisonFacts> = {
+  'any-violation': ({ isViolated }) => `${isViolated ? 'A' : 'No'} property is violated`,
+  'won-term': ({ node, term }) => `${ref.Node(node)} won term ${term}`,
+  leadership: ({ leadership: { node, term, end } }) =>
+    end === undefined
+      ? `${ref.Node(node)} still leads term ${term}`
+      : `The leader of term ${term}, ${ref.node(node)}, ${end.cause === 'removed' ? 'is ' : ''}${ENDS[end.cause](end)}`,
+  'win-count': ({ count }) => winCount(count),
+  status: ({ node, status }) => `${ref.Node(node)} ${status === 'stopped' ? 'has' : 'is'} ${status}`,
+  'has-committed': ({ nodes }) => `${some(nodes)} ${verb(nodes, 'has', 'have')} every committed entry`,
+  'kept-up': ({ nodes }) => `${some(nodes)} did not fall far behind`,
+  'no-snapshot': ({ nodes }) => `${some(nodes)} installed no snapshot`,
+  'committed-entry': ({ index, term }) => `The committed entry ${index} is from term ${term}`,
+  value: ({ key, value }) => (value === undefined ? `${key} has no value` : `${key} has the value ${value}`),
+  'not-requested': ({ request, isRepeat }, names) => `${names.request(request)} was ${isRepeat ? 'requested less often' : 'not requested'}`,
+};

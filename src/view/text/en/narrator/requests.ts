@@ -1,0 +1,152 @@
+/** English: the claims about requests. */
+import { plural } from '#common';
+import type { NodeId } from '#raft';
+import type { RefusalCause, Request, RequestFacts, Verdict } from '../../../narrator/claims/requests.ts';
+import type { Clauses, Names } from '../../../narrator/claims/wording.ts';
+import type { RefusalReason } from '../../../summary/facts.ts';
+import { list, verb } from '../free-play/phrases.ts';
+import { ref } from '../names.ts';
+import { some } from '../reasons.ts';
+import { majority, share } from './majorities.ts';
+
+const VERDICTS: Readonly<Record<Verdict, readonly [one: string, many?: string]>> = {
+  committed: ['is committed', 'are committed'],
+  unconfirmed: ['is committed, but the client got no response'],
+  uncommitted: ['is not committed', 'are not committed'],
+  doomed: ['cannot be committed'],
+  discarded: ['was discarded', 'were discarded'],
+  refused: ['was refused', 'were refused'],
+  mismatch: ['failed its comparison'],
+  waiting: ['is still waiting'],
+  unanswered: ['got no response'],
+  transferred: ['succeeded'],
+  transferring: ['has not finished'],
+  'transfer-failed': ['failed'],
+};
+
+const REFUSALS: Readonly<Record<RefusalReason, (node: string) => string>> = {
+  'not-running': (node) => `${node} was not running`,
+  'no-leader': (node) => `${node} knew no leader`,
+  'not-leader': (node) => `${node} was not the leader`,
+  transferring: (node) => `${node} was transferring its leadership`,
+  'over-limit': (node) => `${node} had too many uncommitted bytes`,
+  other: (node) => `${node} did not take it`,
+  'change-pending': () => 'an earlier change was pending',
+  'still-joint': () => 'the configuration was still joint',
+  'not-joint': () => 'the configuration was not joint',
+  'new-leader': (node) => `${node} had committed nothing in its term`,
+  impossible: () => 'the change is impossible, so it was cancelled',
+  learner: () => 'a learner cannot lead',
+  'already-leader': () => 'the target was already a leader',
+  replaced: () => 'a later transfer replaced it',
+  'not-voter': () => 'the target was not a voter',
+  'timed-out': () => 'the target did not take over within an election timeout',
+  'target-not-running': () => 'it timed out while the target was not running',
+  'target-behind': () => 'the target did not catch up within an election timeout',
+  'other-winner': (node) => `${node} won instead`,
+  'own-election': (node) => `${node} won an election without the handover`,
+};
+
+const CLIENTS = {
+  acknowledged: 'Yet the client got ok',
+  waiting: 'The client is still waiting',
+  'timed-out': 'The client got no response before its timeout',
+  unanswered: 'The client got no response',
+};
+
+const RESPONSES = { none: '', ok: ', and acknowledged', mismatch: ', but the comparison failed' };
+
+export const refusal = ({ reason, node }: RefusalCause): string => REFUSALS[reason](ref.node(node));
+const wereCounted = (count: number, noun: string): string => `${plural(count, noun)} ${count === 1 ? 'was' : 'were'}`;
+const copiesFor = (ids: readonly NodeId[], write?: string): string =>
+  `The ${verb(ids, 'copy', 'copies')}${write === undefined ? '' : ` of ${write}`} for ${some(ids)} ${verb(ids, 'was', 'were')}`;
+
+function verdictOn(requests: readonly Request[], verdict: Verdict, names: Names): string {
+  const [one, many = one] = VERDICTS[verdict];
+  const noun = requests.every(({ kind }) => kind.type === 'write') ? 'writes' : 'requests';
+  return `${requests.length > 2 ? `${requests.length} ${noun}` : list(requests.map(names.request))} ${verb(requests, one, many)}`;
+}
+
+function valueText(value: string | null, isStale: boolean): string {
+  if (value === null) return isStale ? 'a stale “not found”' : '“not found”';
+  return isStale ? `the stale value ${value}` : value;
+}
+
+export const REQUESTS_EN: Clauses<RequestFacts> = {
+  verdict: ({ requests, verdict }, names) => verdictOn(requests, verdict, names),
+  'read-returned': ({ request, value, isStale }, names) => `${names.request(request)} returned ${valueText(value, isStale)}`,
+  survives: ({ request }, names) => `${names.request(request)} survives`,
+  'write-lost': ({ request, isAcknowledged }, names) =>
+    `${isAcknowledged ? 'An acknowledged' : 'A committed'} write is lost: ${names.request(request)}`,
+  'won-without': ({ request, node }, names) =>
+    `${ref.Node(node)} won without the acknowledged ${names.request(request).replace(/^the /, '')}`,
+  'steady-acknowledged': ({ count }) => `${wereCounted(count, 'steady write')} acknowledged`,
+  'steady-discarded': ({ count }) => `${wereCounted(count, 'uncommitted write')} discarded`,
+
+  'committed-by': ({ request, node, majority: ids }, names) =>
+    `${ref.Node(node)} committed ${names.request(request)} once a majority${ids.length === 0 ? '' : `, ${some(ids)},`} had stored it`,
+  inherited: ({ request, node }, names) =>
+    `${ref.Node(node)} had ${names.request(request)} when it won, and committed it along with an entry of its own term`,
+  forwarded: ({ request, node, leader }, names) => `${ref.Node(node)} forwarded ${names.request(request)} to ${ref.node(leader)}`,
+  'copies-resent': ({ nodes, wereDropped, entry }, names) =>
+    `${copiesFor(nodes, names.write(entry))} ${wereDropped ? 'dropped' : 'lost'} and sent again`,
+  'copies-lost': ({ nodes, wereDropped }) => `${copiesFor(nodes)} ${wereDropped ? 'dropped' : 'lost'}`,
+  'replies-dropped': ({ nodes }) =>
+    `${verb(nodes, 'An acknowledgement', 'Acknowledgements')} from ${some(nodes)} ${verb(nodes, 'was', 'were')} dropped`,
+  'crashed-before-reply': ({ request, node }, names) =>
+    `${ref.Node(node)} crashed before it could answer the client that sent ${names.request(request)}`,
+  'no-response': ({ request }, names) => `The client that sent ${names.request(request)} got no response`,
+  'client-waits': ({ request }, names) => `The client that sent ${names.request(request)} is still waiting`,
+
+  'too-few-copies': ({ request, copies }, names) => `${names.request(request)} is on ${share(copies)}; ${majority(copies)}`,
+  holders: ({ request, nodes }, names) =>
+    `${some(nodes)} ${verb(nodes, 'has', 'have')} ${names.request(request)} in ${verb(nodes, 'its log', 'their logs')}`,
+  'in-no-log': ({ request, node }, names) => `${ref.Node(node)} was asked for ${names.request(request)}, but no log has it`,
+  unacknowledged: ({ node }) => `${ref.Node(node)} has not received the acknowledgements of a majority`,
+  'leader-lacks': ({ request, node }, names) => `The leader, ${ref.node(node)}, does not have ${names.request(request)}`,
+  'forwarding-lost': ({ request, node, leader, wasDown }, names) =>
+    `${ref.Node(node)} forwarded ${names.request(request)} to ${ref.node(leader)}, ${wasDown ? 'which was down' : 'but that message was lost'}`,
+  superseded: ({ request }, names) => `A later leader has committed an entry that conflicts with ${names.request(request)}`,
+  replaced: ({ request, entry }, names) => {
+    const other =
+      names.write(entry) ?? `${entry.data?.length || entry.type !== 'EntryNormal' ? 'an entry' : 'the no-op'} of term ${entry.term}`;
+    return `A later leader replaced ${names.request(request)} with ${other}`;
+  },
+  unsaved: ({ request, node }, names) => `${ref.Node(node)} crashed before ${names.request(request)} was on its disk`,
+  'safely-discarded': ({ request }, names) => `That is safe, because ${names.request(request)} was never committed`,
+  'refused-because': ({ requests, cause, naming }, names) => {
+    const verdict = requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
+    if (naming === 'names') return `${verdictOn(requests, verdict, names)} because ${refusal(cause)}`;
+    const noun = { only: 'request', write: 'write', read: 'read', change: 'membership change', transfer: 'transfer' }[naming];
+    return `The ${noun}${verb(requests, '', 's')} failed because ${refusal(cause)}`;
+  },
+
+  'never-written': ({ key }) => `No write to ${key} had been committed before the read`,
+  'read-confirmed': ({ node, leader }) =>
+    `${ref.Node(node)} first asked ${ref.node(leader)}, which confirmed with a majority that it was still the leader`,
+
+  'fate-asked': ({ node }) => `Sent to ${ref.node(node)}`,
+  'fate-committed': ({ node, response }) => `Committed by ${ref.node(node)}${RESPONSES[response]}`,
+  'fate-returned': ({ node, value, isStale }) => `Sent to ${ref.node(node)}, and returned ${valueText(value, isStale)}`,
+  'fate-refused': ({ request, cause }) => `${request.kind.type === 'transfer' ? 'Failed' : 'Refused'}: ${refusal(cause)}`,
+  'fate-transferred': ({ node }) => `${ref.Node(node)} became the leader`,
+  'fate-transferring': () => 'Not finished',
+  'fate-lost': ({ isAcknowledged }) => `${isAcknowledged ? 'Acknowledged' : 'Committed'}, then lost`,
+  'fate-missed': ({ node, isAcknowledged }) => `${isAcknowledged ? 'Acknowledged' : 'Committed'}, but ${ref.node(node)} won without it`,
+  'fate-kept': ({ node }) => `The present leader, ${ref.node(node)}, has it`,
+  'fate-discarded': () => 'Never committed, and now discarded',
+  'fate-not-appended': ({ node }) => `Sent to ${ref.node(node)}, but in no log`,
+  'fate-stored': ({ nodes, isMinority, isDoomed }) => {
+    const place = nodes.length === 0 ? 'Only in a message' : `${isMinority ? 'Only on' : 'On'} ${some(nodes)}`;
+    return `${place}, ${isDoomed ? 'and can never commit' : 'not committed'}`;
+  },
+  'fate-client': ({ state }) => CLIENTS[state],
+  'fate-crashed': ({ node }) => `The client got no response, because ${ref.node(node)} crashed before it could reply`,
+
+  'write-count': ({ count, committed, acknowledged, lost, isSafe }) =>
+    `Of ${count}, ${committed} committed, ${acknowledged} acknowledged${lost > 0 || isSafe ? `, ${lost || 'none'} lost` : ''}`,
+  'read-count': ({ count, answered, stale }) => `Of ${count}, ${answered} answered${stale === 0 ? '' : `, ${stale} stale`}`,
+  'steady-count': ({ acknowledged, missed, isSafe }) =>
+    `${plural(acknowledged, 'write')} acknowledged${missed > 0 ? `, and a later leader lacked ${missed}` : isSafe ? ', none lost' : ''}`,
+  'steady-unacknowledged': ({ count }) => `${plural(count, 'unacknowledged write')} discarded`,
+};

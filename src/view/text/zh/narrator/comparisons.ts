@@ -1,0 +1,25 @@
+/** Chinese: the claims that only a comparison makes. */
+import type { ComparisonFacts } from '../../../narrator/claims/comparisons.ts';
+import type { Clauses } from '../../../narrator/claims/wording.ts';
+import { ref } from '../names.ts';
+import { some } from '../reasons.ts';
+import { tight } from '../words.ts';
+import { ENDS, winCount } from './leaders.ts';
+
+const STATUSES = { running: '正在运行', paused: '已暂停', down: '已宕机', stopped: '已停止' };
+
+export const COMPARISONS_ZH: Clauses<ComparisonFacts> = {
+  'any-violation': ({ isViolated }) => (isViolated ? '有性质被违反' : '没有性质被违反'),
+  'won-term': ({ node, term }) => `${ref.node(node)} 赢得了任期 ${term}`,
+  leadership: ({ leadership: { node, term, end } }) =>
+    end === undefined ? `${ref.node(node)} 仍是任期 ${term} 的领导者` : `任期 ${term} 的领导者${ref.node(node)} ${ENDS[end.cause](end)}`,
+  'win-count': ({ count }) => winCount(count),
+  status: ({ node, status }) => `${ref.node(node)} ${STATUSES[status]}`,
+  'has-committed': ({ nodes }) => tight(`${some(nodes)} 拥有所有已提交的条目`),
+  'kept-up': ({ nodes }) => tight(`${some(nodes)} 没有落后很多`),
+  'no-snapshot': ({ nodes }) => tight(`${some(nodes)} 没有安装快照`),
+  'committed-entry': ({ index, term }) => `已提交的条目 ${index} 属于任期 ${term}`,
+  value: ({ key, value }) => (value === undefined ? `${key} 没有值` : `${key} 的值是 ${value}`),
+  'not-requested': ({ request, isRepeat }, names) =>
+    tight(isRepeat ? `请求 ${names.request(request)} 的次数较少` : `没有请求 ${names.request(request)}`),
+};
