@@ -25,6 +25,8 @@ test.each([
   ['en', 'how do I reset my progress', 'Reset my progress…'],
   ['en', 'how do I kill a node', /^Node \d: Crash|^Crash /],
   ['en', 'how do I restart a node', 'Restart a crashed node'],
+  ['en', 'how do I undo', /^Undo$/],
+  ['zh', '怎么撤销', /^撤销$/],
   ['en', 'kill node 2', 'Node 2: Crash'],
   ['en', 'the animation is too fast', 'Slower'],
   ['en', 'the animation is too slow', 'Faster'],
@@ -67,6 +69,11 @@ test.each([
   ['zh', '切断 2 2'],
 ])('in %s, “%s” offers no command for other nodes', (language, query) => {
   expect(search[language](query).rows.filter(({ nodes = [] }) => !query.includes(nodes.join(' ')))).toEqual([]);
+});
+
+test('“save experiment data” finds the manual’s section about an experiment’s files first', () => {
+  const manual = [{ id: 'experiments.html#share-it', page: 'Experiments', title: 'Share it', text: 'The CSV has a row for each run.' }];
+  expect(paletteSearch(session, EN, entries, manual)('save experiment data').rows[0].name).toContain('Share it');
 });
 
 test('a list of commands and answers that all lack much of the query is partial', () => {

@@ -25,7 +25,7 @@ import { CourseContents } from './course-contents.tsx';
 import { Miniature } from './figures/miniature.tsx';
 import styles from './learn.module.css';
 import { PracticeCards } from './practice-cards.tsx';
-import { useLastPosition } from './reading-position.ts';
+import { lastRead } from './reading-position.ts';
 import { ResetProgress } from './reset-progress.tsx';
 import { SummaryPage } from './summary-page.tsx';
 import { ContinueWithEtcd, FURTHER_PARTS, type FurtherPart, SUMMARY, toChapter, toPart } from './ways-on.tsx';
@@ -95,9 +95,9 @@ function Overview({ unknownChapter }: { readonly unknownChapter: string | undefi
 /** Reading alone is not progress, so Continue would not lead back to a half-read chapter. */
 function LastRead(): ReactNode {
   const text = useWords(COURSE_WORDS);
-  const position = useLastPosition();
-  const chapter = ALL_CHAPTERS.find(({ id }) => id === position?.chapter);
-  const section = chapter && listedSections(text, chapter).find(({ id }) => id === position?.section);
+  const [chapterId, sectionId] = lastRead.use().split('/');
+  const chapter = ALL_CHAPTERS.find(({ id }) => id === chapterId);
+  const section = chapter && listedSections(text, chapter).find(({ id }) => id === sectionId);
   if (chapter === undefined || section === undefined) return null;
   return (
     <Section title={text.course.book.lastRead} data-paper="no">

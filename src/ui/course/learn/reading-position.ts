@@ -1,7 +1,8 @@
 /** The reader's position in a chapter: where a visit begins, and which section is being read. */
 
-import { useSyncExternalStore } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
 import { type RouteParameters, useRoute } from '#page/route.ts';
+import { PLAIN_TEXT, preference, type StoredValue } from '#page/storage.ts';
 import { focusContent } from '../../controls/offer-focus.ts';
 import { type PageOutline, type Position, positions } from '../../controls/screens/scroll-position.ts';
 
@@ -11,6 +12,10 @@ const LANDMARKS = 'h1, [data-section], [data-figure], [data-picture]';
 /** A section is being read once its title has risen to this share of the window's height. */
 const READING_LINE = 0.3;
 
+const LAST_READ_KEY = 'flotilla/last-read';
+/** The chapter and the section that were read last, as `CHAPTER/SECTION`. Unlike a tab's positions, this outlasts the tab. */
+export const lastRead: StoredValue<string> = preference(LAST_READ_KEY, PLAIN_TEXT, '');
+
 /** Returns where the reader is in the open chapter, or else in the chapter that they read last in this tab. */
 export function useLastPosition(): Position | undefined {
   return useSyncExternalStore(positions.subscribe, () => positions.get().findLast(({ chapter }) => chapter !== undefined));
@@ -18,6 +23,15 @@ export function useLastPosition(): Position | undefined {
 
 export function useChapterOutline(chapter: string): PageOutline {
   const { parameters } = useRoute();
+  useEffect(() => {
+    const remember = (): void => {
+      const latest = positions.get().at(-1);
+      const place = `${chapter}/${latest?.section}`;
+      if (latest?.chapter === chapter && place !== lastRead.get()) lastRead.set(place);
+    };
+    remember();
+    return positions.subscribe(remember);
+  }, [chapter]);
   return {
     landmarks: LANDMARKS,
     describe: (page) => ({ chapter, section: currentSection(page) }),
