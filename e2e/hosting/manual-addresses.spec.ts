@@ -100,7 +100,7 @@ test('links from the manual into the page open their run or screen without a not
     await firstVisit(link, async () => {
       await page.goto(`./${link}`);
       await new ClusterPage(page).settled();
-      await expect(page.locator('[data-code]:not([data-code="violation"])'), link).toHaveCount(0);
+      await expect(page.locator('[data-code]'), link).toHaveCount(0);
       await expect(page.getByText('Unknown link'), link).toHaveCount(0);
     });
   }

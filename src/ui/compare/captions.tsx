@@ -14,6 +14,7 @@ import { SessionContext, useSession, useSessionState, useText } from '../session
 import { type OpenComparison, runWithoutScenes } from '../state/comparison.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { useStep } from '../state/step.ts';
+import { FittingSentences } from './fitting-sentences.tsx';
 import { isAtOmission, type Position, type SidePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';
 
@@ -123,7 +124,7 @@ function Narration({ title, position, isBeforeDifference }: NarrationProps): Rea
       <h3>
         <Sentence>{headline}</Sentence>
       </h3>
-      <p>{detail && <Sentence>{detail}</Sentence>}</p>
+      <FittingSentences>{detail}</FittingSentences>
       <Announcer text={spoken} step={step.frame.number} />
     </>
   );

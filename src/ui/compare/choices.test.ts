@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { PRESETS, RULE_CATALOGUE, readVersus, ruleById, ruleSource } from '#scenario';
+import { PRESETS, RULE_CATALOGUE, readVersus, ruleById, ruleSource, runScenario } from '#scenario';
+import { NEW_CLUSTER } from '#sim';
 import { sampleOf } from '#testkit/sample';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { SAME_CHANGE } from '#view/step';
 import { EN } from '#view/text';
 import { sideTitles } from '../state/side-titles.ts';
@@ -26,6 +28,22 @@ test.each(['#split-vote', '#paper-figure-8'])('every choice of %s opens, with tw
     const [first, second] = sideTitles(EN, comparison.store.getState().runs.versus, comparison.sessions);
     expect(second).not.toBe(first);
   }
+});
+
+test('a paper’s cluster with snapshots is offered every change, and says why one cannot repeat a snapshot', () => {
+  const cluster = { ...NEW_CLUSTER, voters: 3, algorithm: 'paper', snapshots: true };
+  const scenarioWith = (...acts) => ({ version: 1, name: '', seed: 1, cluster, acts });
+  const [plain, snapshotting] = [scenarioWith(), scenarioWith({ after: 3, command: { type: 'snapshot', node: 1 } })];
+  const choice = (scenario, wanted) =>
+    choicesFor(EN, { scenario: () => scenario, frame: (number) => runScenario(scenario, number, WITH_PROGRAMS).last }).find(
+      ({ versus }) => versus === wanted,
+    );
+  expect(choice(plain, 'change commit-alone').isBlocked).toBeUndefined();
+  expect(readVersus('change commit-alone', plain).versus.cluster.snapshots).toBeUndefined();
+  expect(choice(snapshotting, 'change commit-alone')).toMatchObject({ isBlocked: true, about: expect.stringContaining('snapshots') });
+  expect(readVersus('change commit-alone', snapshotting).ok).toBe(false);
+  expect(choice(snapshotting, 'change vote-twice').isBlocked).toBeUndefined();
+  expect(choice(snapshotting, 'algorithm etcd; preVote on')).toBeDefined();
 });
 
 test.each(['#lease-read', '#split-vote'])('the rule about leases gives %s leases without CheckQuorum', async (fragment) => {

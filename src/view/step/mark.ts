@@ -57,6 +57,8 @@ type LogShape =
       readonly shape: 'tag';
       readonly node: NodeId;
       readonly column: TagColumn | 'status';
+      /** The first line is a bare list of voters, which only its column's title explains. */
+      readonly isUntitled?: boolean;
       readonly lines: Lines;
       readonly tone?: Tone | undefined;
       /** Replacements for the first line where room is short, from long to short. */

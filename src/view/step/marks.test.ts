@@ -162,6 +162,7 @@ test.each([
   ['learner', 6, 'add L4'],
   ['learner', 14, 'add learner 4'],
   ['learner', 6, 'add 4'],
+  ['learner', 9, 'promote 4'],
 ])('in %s, a cell of %i letters names a change of members as “%s”', (id, room, label) => {
   const { run, scenes } = presetRun(id);
   const { frame, history } = stepAt(run, scenes.at(-1).frame);
@@ -172,7 +173,10 @@ test.each([
 
 test('an entry that leaves a joint configuration with a learner is named in words', () => {
   const entry = { term: 1, index: 5, type: 'EntryConfChangeV2', data: undefined };
-  const history = { configurationOf: () => ({ voters: [1, 3, 4], votersOutgoing: [], learners: [2] }) };
+  const history = {
+    configurationOf: () => ({ voters: [1, 3, 4], votersOutgoing: [], learners: [2] }),
+    configurationBefore: () => undefined,
+  };
   expect([14, 6].map((room) => entryLabel(EN, entry, history, room))).toEqual(['leave joint', 'config']);
 });
 
@@ -197,9 +201,9 @@ test('only a scene about progress shows a window that is not full', () => {
   expect([windowWith(['progress']), windowWith([])]).toEqual([{ used: 1, size: 2 }, undefined]);
 });
 
-test('the cell of a direct switch lists only the new members', () => {
+test('the cell of a direct switch names the members that it adds', () => {
   const { frame, history } = sceneStep('figure-10', 'Two configurations');
-  expect(entryLabel(EN, entryAt(nodeOf(frame.nodes, 3).log, 2), history, 20)).toBe('1 2 3 4 5');
+  expect(entryLabel(EN, entryAt(nodeOf(frame.nodes, 3).log, 2), history, 20)).toBe('add 4, 5');
 });
 
 test('a row says how far its slow disk has synced', () => {

@@ -3,7 +3,7 @@
 import type { NodeId } from '#raft';
 import { NONE, RULES } from '#raft';
 import type { Flight, Frame, NodeView } from '#sim';
-import { halvesOf, nodeOf } from '#sim';
+import { halvesOf, nodeOf, tickOf } from '#sim';
 import type { AnyFact, FactOf } from '../frame/fact-types.ts';
 import { roleOf } from '../frame/looks.ts';
 import { isWriting } from '../step/elections/campaign.ts';
@@ -94,7 +94,8 @@ function voterCheckGroup(verdict: Verdict, found: Frame, context: WhyNotContext)
   const at = { frame: found.number };
   const before = nodeOf(context.frameAt(found.number - 1).nodes, node);
   const remaining = verdict.type === 'VoteIgnored' ? verdict.remaining : 0;
-  const lease = remaining === 0 ? words.noLeaseDetail : words.leaseDetail(remaining, before?.lead ?? 0);
+  const left = text.screen.millis(remaining * (before === undefined ? context.setup.tick : tickOf(context.setup, before.faults)));
+  const lease = remaining === 0 ? words.noLeaseDetail : words.leaseDetail(left, before?.lead ?? 0);
   const stale = verdict.type === 'VoteRejected' && verdict.reason === 'lower-term';
   const up = upCheck(context, nodeOf(context.frame.nodes, node), node);
   const checks: Check[] = [

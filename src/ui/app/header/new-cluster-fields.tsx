@@ -108,7 +108,7 @@ export function ClusterFields({ chosen, choose, hasLearners, onStickiness }: Clu
         value={asyncStorageWrites}
         onChange={(on) => choose({ asyncStorageWrites: on })}
       />
-      <SnapshotInterval chosen={chosen} choose={choose} hint={words.snapshotEveryMeans} />
+      <SnapshotInterval chosen={chosen} choose={choose} />
       {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
       <Retries chosen={chosen} choose={choose} />
@@ -118,11 +118,10 @@ export function ClusterFields({ chosen, choose, hasLearners, onStickiness }: Clu
 
 /** The options that the paper's algorithm has. */
 export function PaperFields({ chosen, choose }: FieldsProps) {
-  const { newCluster: words } = useText();
   return (
     <>
       <Times chosen={chosen} choose={choose} />
-      <SnapshotInterval chosen={chosen} choose={choose} hint={words.paperSnapshotEveryMeans} />
+      <SnapshotInterval chosen={chosen} choose={choose} />
       <Retries chosen={chosen} choose={choose} />
     </>
   );
@@ -140,12 +139,12 @@ export function AlgorithmField({ isPaper, onChange }: { readonly isPaper: boolea
   );
 }
 
-function SnapshotInterval({ chosen: { snapshotEvery }, choose, hint }: FieldsProps & { readonly hint: string }): ReactNode {
+function SnapshotInterval({ chosen: { snapshotEvery }, choose }: FieldsProps): ReactNode {
   const { newCluster: words } = useText();
   return (
     <Count
       label={words.snapshotEvery}
-      hint={hint}
+      hint={words.snapshotEveryMeans}
       value={snapshotEvery}
       high={MOST_SNAPSHOT_EVERY}
       onChange={(entries) => choose({ snapshotEvery: entries })}

@@ -106,12 +106,8 @@ function Options({ chosen, offered, hasAttempt, isPrivate, onChoose }: OptionsPr
   const labels: readonly (readonly [Part, string])[] = [
     ...(offered === null ? [] : ([['lesson', offered.kind === 'challenges' ? share.challenge.option : share.lesson.option]] as const)),
     ...(hasAttempt && !isRun ? ([['attempt', share.attempt]] as const) : []),
-    ...(isRun
-      ? ([
-          ['layout', words.view.inLink[layout]],
-          ['tab', share.panel(tabTitle(text, shownTab()))],
-        ] as const)
-      : []),
+    ...(isRun && layout !== 'learn' ? ([['layout', words.view.inLink[layout]]] as const) : []),
+    ...(isRun ? ([['tab', share.panel(tabTitle(text, shownTab()))]] as const) : []),
     ['lang', share.language(words.language.names[lang])],
     ['names', words.messageNames.command(words.messageNames.names[naming])],
     ...(hasNotes && isRun ? ([['notes', share.notes]] as const) : []),

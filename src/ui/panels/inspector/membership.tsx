@@ -4,7 +4,8 @@ import { type ReactNode, useState } from 'react';
 import type { ConfChangeTransition, ConfChangeType, ConfState, NodeId } from '#raft';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { ActionButton, CommandButton } from '../../actions/buttons.tsx';
-import { MEMBERSHIP_ACTIONS } from '../../actions/node-actions.ts';
+import { useActionContext } from '../../actions/context.ts';
+import { JOINING_ACTIONS } from '../../actions/membership-actions.ts';
 import { useFrame, useText } from '../../session-context.tsx';
 import { useIsForbidden } from '../../state/allowed-commands.ts';
 import { usePicks } from '../../state/picks.ts';
@@ -64,9 +65,9 @@ export function Membership() {
 /** The changes that would take one node into the leader's configuration, or from learner to voter. */
 export function MembershipActions({ node, frame }: { readonly node: NodeId; readonly frame: Frame }): ReactNode {
   const text = useText();
-  const conf = leaderOf(frame)?.conf;
-  if (conf === undefined || conf.voters.includes(node)) return null;
-  return MEMBERSHIP_ACTIONS.slice(0, conf.learners.includes(node) ? 1 : 2).map((action) => (
+  const context = useActionContext(node);
+  if (leaderOf(frame) === undefined) return null;
+  return JOINING_ACTIONS.filter(({ fits }) => fits?.(context)).map((action) => (
     <ActionButton key={action.label(text)} action={action} node={node}>
       {action.label(text)}
     </ActionButton>

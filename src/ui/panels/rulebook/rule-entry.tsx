@@ -8,6 +8,7 @@ import { bugReports, type Happenings, REGION_EXAMPLES, type RulebookEntry, SEARC
 import { Button, TextButton } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useMoreDetail } from '../../state/layout.ts';
 import { scenarioWords } from '../../state/library.ts';
 import { SourceText } from '../why/grounds.tsx';
 import styles from './rulebook.module.css';
@@ -66,6 +67,7 @@ function Form({ id, broken }: { readonly id: BreakId; readonly broken: readonly 
   const session = useSession();
   const text = useText();
   const { rulebook: words } = text;
+  const isDetailed = useMoreDetail();
   const { does, who } = words.break[id];
   const preset = realBugOf(id) ?? REGION_EXAMPLES[id];
   // A switch stands where it was put while the run is made again.
@@ -80,7 +82,7 @@ function Form({ id, broken }: { readonly id: BreakId; readonly broken: readonly 
       <label className={styles.switch}>
         <input type="checkbox" checked={isOn} onChange={(event) => turn(event.target.checked)} />
         <span>
-          {words.breakLabel(words.breakIt, does)} <code className={styles.code}>{id}</code>
+          {words.breakLabel(words.breakIt, does)} {isDetailed && <code className={styles.code}>{id}</code>}
         </span>
       </label>
       {isOn && SEARCHED_BREAKS.includes(id) && (

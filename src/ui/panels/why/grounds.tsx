@@ -6,6 +6,7 @@ import type { Ground } from '#view/why';
 import { groundsOf, paperGroundsOf } from '#view/why';
 import { useWords } from '../../feature-text.ts';
 import { useSetup } from '../../session-context.tsx';
+import { useMoreDetail } from '../../state/layout.ts';
 import styles from './why.module.css';
 
 interface GroundsProps {
@@ -46,6 +47,8 @@ interface SourceTextProps {
 export function SourceText({ ground, isTitled = false }: SourceTextProps) {
   const { why, rulebook } = useWords(WHY_WORDS);
   const { rule, paper, thesis, etcd, tikv, code, file } = ground;
+  // The names in Flotilla's own source are for those who read it.
+  const isDetailed = useMoreDetail();
   if (useSetup().algorithm !== undefined) {
     return (
       rule &&
@@ -57,11 +60,11 @@ export function SourceText({ ground, isTitled = false }: SourceTextProps) {
     thesis === undefined ? undefined : why.thesis(thesis),
     etcd === true ? why.etcd : undefined,
     tikv === undefined ? undefined : why.tikv(tikv),
-    why.code(code, file),
+    isDetailed ? why.code(code, file) : undefined,
   ];
   return (
     <>
-      {rule !== undefined && <code className={styles.rule}>{rule}</code>}
+      {rule !== undefined && isDetailed && <code className={styles.rule}>{rule}</code>}
       <span className={styles.source}>{parts.filter((part) => part !== undefined).join(' · ')}</span>
     </>
   );

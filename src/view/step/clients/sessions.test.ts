@@ -53,11 +53,13 @@ test('a duplicate that a broken rule applies is not expected', () => {
 });
 
 test('a retried write to etcd is an expected violation, and its entries show no serial number', () => {
-  const { world, pass, message, step } = withForwardedWrite({ etcd: true, faithful: true, clientRetries: 2, callTimeout: 200_000 });
+  const { world, setup, pass, message, step } = withForwardedWrite({ etcd: true, faithful: true, clientRetries: 2, callTimeout: 200_000 });
   world.act({ type: 'delay', message, micros: 400_000 });
   pass(800_000);
   const { frame, history } = step(world.head.number);
   expect(frame.violations[0]).toMatchObject({ property: 'exactly-once', expected: true });
+  const retry = world.frames.find(({ event }) => event.type === 'retry');
+  expect(narrate(retry, world.frames[retry.number - 1], EN, setup).so).toContain('may take effect twice');
   expect(history.serialOf(entryAt(frame.nodes[0].log, frame.violations[0].index))).toBeUndefined();
 });
 

@@ -2,7 +2,7 @@
 
 import type { Message } from '#raft';
 import { assertNever, RULES } from '#raft';
-import { nodeOf } from '#sim';
+import { nodeOf, tickOf } from '#sim';
 import type { FactOf } from '../../frame/fact-types.ts';
 import type { Clauses, Context } from '../context.ts';
 import { factOf, say, sentences } from '../context.ts';
@@ -16,7 +16,9 @@ export function narrateVoteRequest(context: Context, message: Message): Clauses 
   if (cast !== undefined) return narrateCast(context, message, cast);
   const ignored = factOf(context, 'VoteIgnored');
   if (ignored !== undefined) {
-    const because = context.before?.state === 'StateLeader' ? text.reasons.ownLease() : text.reasons.inLease(ignored.remaining);
+    const { before, setup } = context;
+    const left = before && setup && text.screen.millis(ignored.remaining * tickOf(setup, before.faults));
+    const because = before?.state === 'StateLeader' ? text.reasons.ownLease() : text.reasons.inLease(left);
     return say(t.ignoresVote(id, message.from, message.type === 'MsgPreVote'), because, text.reasons.inLeaseSo(ignored.term));
   }
   const rejected = factOf(context, 'VoteRejected');

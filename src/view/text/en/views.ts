@@ -38,8 +38,6 @@ export const VIEWS_EN = {
   nodeWithRole: (node: NodeId, role: string): string => `Node ${node} (${role})`,
   rulesRan: (node: NodeId): string => `The marked rules ran on node ${node}.`,
   insideNode: (node: NodeId): string => `Inside node ${node}`,
-  showDisk: 'Show the disk',
-  lookInside: 'Look inside',
   logs: {
     columns: { commit: 'commit', next: 'next', match: 'match', state: 'state' },
     states: { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' },

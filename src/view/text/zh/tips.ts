@@ -74,6 +74,7 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
   trouble: (what) => `它有故障：${what}。选中节点可查看详情。`,
   notes: {
     writing: '它正在写盘。依赖这次写入的响应要等写入完成。',
+    removedUnaware: '一个已提交的条目已把它从集群中移除。它还不知道这一点，仍把自己当作成员。',
     joining: '它正在加入集群，但自己还不知道。',
     notMember: '它所使用的配置不包含它自己。',
     reconnected: '它的链路刚刚恢复。',

@@ -36,8 +36,6 @@ export const VIEWS_ZH: Catalogue['views'] = {
   nodeWithRole: (node, role) => `节点 ${node}（${role}）`,
   rulesRan: (node) => `节点 ${node} 执行了标出的规则。`,
   insideNode: (node) => `节点 ${node} 内部`,
-  showDisk: '查看磁盘',
-  lookInside: '查看内部',
   logs: {
     columns: { commit: '提交', next: 'next', match: 'match', state: '状态' },
     states: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },

@@ -48,8 +48,7 @@ const VOTING: Not['voting'] = {
   self: (id) => `节点 ${id} 就是候选人，它投票给自己。`,
   noLease: '近期未收到领导者的消息（领导者粘性）',
   noLeaseDetail: '它没有因领导者租约而忽略该请求。',
-  leaseDetail: (remaining, lead) =>
-    `它在最小选举超时之内收到过${lead === 0 ? '其领导者' : `节点 ${lead} `}的消息；还剩 ${remaining} 个 tick。`,
+  leaseDetail: (left, lead) => `它在最小选举超时之内收到过${lead === 0 ? '其领导者' : `节点 ${lead} `}的消息；还剩 ${left}。`,
   currentTerm: '请求的任期未过期',
   currentTermDetail: (asked, own) => `请求的任期为 ${asked}；该节点当时的任期为 ${own}。`,
   free: '该任期内尚未投票给其他候选人',
