@@ -3,9 +3,10 @@
 import { useEffect } from 'react';
 import { latinKey, takeEarlyPresses, useEscape, useScreenKeys } from '#ui/kit/keyboard.ts';
 import { stopPresenting, toggleFullScreen } from '#ui/kit/screens.ts';
+import { useSession } from '#ui/session-context.tsx';
 import { actOfKey } from './presenter-acts.ts';
 import { coversSlide } from './story-navigator.ts';
-import type { Show } from './use-show.ts';
+import { hasOwnComparison, type Show } from './use-show.ts';
 
 /** The keys of a remote turn the scenes even while the presenter types in the etcd terminal. */
 const REMOTE_KEYS = ['PageDown', 'PageUp', 'F5'];
@@ -14,7 +15,8 @@ const ignore = (): void => {};
 
 export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
   useEscape('overlay', show.acts.close, () => show.dark || show.ink || show.qr);
-  useEscape('screen', () => (coversSlide() ? show.acts.close() : stopPresenting()));
+  const session = useSession();
+  useEscape('screen', () => (coversSlide() || hasOwnComparison(session) ? show.acts.close() : stopPresenting()));
   // These keys concern this window itself, so the speaker window does not have them.
   const ownKeys: Readonly<Partial<Record<string, () => void>>> = { f: toggleFullScreen, n: openSpeaker, p: ignore };
   useScreenKeys((event) => {
