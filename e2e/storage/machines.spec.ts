@@ -63,3 +63,31 @@ test('every node is a worker of its own over a database of its own, and a restar
   await expect.poll(() => nodeWorkers(page).length).toBe(5);
   await expect(cluster.node(leader)).toHaveAccessibleName(/follower, term \d+, [1-9]\d* entr/);
 });
+
+test('a reload during Go to loses no command, and after Go to each node has its worker and its WAL', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const goTo = async (goal: string): Promise<void> => {
+    await page.keyboard.press('g');
+    await page.getByRole('dialog').getByRole('textbox').fill(goal);
+    await page.keyboard.press('Enter');
+  };
+  await cluster.open();
+  await cluster.elect();
+  await cluster.show('client');
+  await page.getByRole('textbox', { name: 'Key', exact: true }).fill('lighthouse');
+  await page.getByRole('textbox', { name: 'Value', exact: true }).fill('amber');
+  await cluster.button('Send').click();
+  await page.keyboard.press('Escape');
+  await cluster.stayPaused();
+  await goTo('step 150000');
+  await expect.poll(() => cluster.head(), { intervals: [50] }).toBeGreaterThan(1_000);
+  await page.reload();
+  await cluster.settled();
+
+  const step = (await cluster.head()) + 3_000;
+  await goTo(`step ${step}`);
+  await expect.poll(() => cluster.frame()).toBe(step);
+  await expect.poll(() => nodeWorkers(page).length).toBe(5);
+  await cluster.settled();
+  for (const node of [1, 2, 3, 4, 5]) expect(holds(await pagesOf(cluster, node), '"lighthouse","amber"')).toBe(true);
+});

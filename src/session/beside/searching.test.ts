@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
-import { openTestSession, shown, testPool } from '../session.testkit.ts';
+import { openTestSession, shown, slowScheduler, testPool } from '../session.testkit.ts';
 
 const leads = (frame: Frame) => frame.nodes.some((node) => node.state === 'StateLeader');
 const election = { name: 'role', happens: (previous: Frame, frame: Frame) => !leads(previous) && leads(frame) };
@@ -52,7 +52,7 @@ test('a search in a world where nothing moves says that it is quiet', async () =
 
 test('pause ends a search where it is, and so does anything else that is asked for', async () => {
   for (const end of ['pause', 'seek'] as const) {
-    const { session } = await openTestSession({ pool: testPool() });
+    const { session } = await openTestSession({ pool: testPool(), scheduler: slowScheduler() });
     const search = session.runUntil({ name: 'violation', happens: () => false });
     while (session.store.getState().head < 300) await new Promise((resolve) => setTimeout(resolve, 0));
     expect(session.store.getState().lookingFor).toBe('violation');
@@ -61,7 +61,7 @@ test('pause ends a search where it is, and so does anything else that is asked f
     await search;
     const { cursor, head, notice, lookingFor } = session.store.getState();
     expect({ notice, lookingFor }).toEqual({ notice: null, lookingFor: null });
-    expect(head).toBeLessThan(2_000);
+    expect(head).toBeLessThan(305);
     if (end === 'seek') expect(cursor).toBe(3);
     await session.settled();
     session.dispose();

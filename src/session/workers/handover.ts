@@ -38,7 +38,7 @@ export class Handover {
     update(this.#store, { storage: 'memory' });
   }
 
-  /** Call it when the nodes are closed. A worker that is still starting for them is ended when it is ready. */
+  /** Call it when the nodes are closed or recalled. A worker that is still starting for closed nodes is ended when it is ready. */
   cancel(): void {
     this.#hosts = undefined;
   }

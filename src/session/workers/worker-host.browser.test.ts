@@ -8,6 +8,7 @@ import { SimulatedRun } from '../run/simulated-run.ts';
 import { handOverAll, memoryStorage, openTestSession, shown, stepOnWorkers, testScheduler } from '../session.testkit.ts';
 import { databaseName, deleteDatabase, type Identity, sweepDatabases } from './databases.ts';
 import type { DiskFiles } from './machines.ts';
+import { sameFiles } from './same-files.ts';
 import { workerPool } from './worker-pool.ts';
 
 let made = 0;
@@ -246,3 +247,49 @@ function createDatabase(name: string): Promise<void> {
     request.onerror = () => reject(request.error);
   });
 }
+
+test('after a long search, the workers catch up, and a restarted node recovers the whole log from its database', async () => {
+  const { session } = await openTestSession({ fragment: '#calm-election?step=60', pool: pool() });
+  await stepOnWorkers(session, 2);
+  const workers = [...running];
+  await session.act({ type: 'write-every', micros: 20_000 });
+  await session.runTo(4_000);
+  await session.settled();
+  expect([[...running], session.store.getState().storage]).toEqual([workers, 'indexeddb']);
+  const { last } = session.frame(4_000).nodes[1].durable;
+  await session.act({ type: 'crash', node: 2 }, { type: 'restart', node: 2 });
+  await stepOnWorkers(session, 5);
+  const { head, headHash } = shown(session);
+  expect(last.index).toBeGreaterThan(50);
+  expect(session.frame(head).nodes[1].durable.last.index).toBeGreaterThanOrEqual(last.index);
+  expect([headHash, session.store.getState().notice]).toEqual([runScenario(session.scenario(), head).last.hash, null]);
+  session.dispose();
+});
+
+test('a worker that catches up with a crash in the middle or at the end has the node’s files', async () => {
+  const scenario = presetScenario('leader-crash', undefined) as Scenario;
+  const run = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
+  const workers = pool();
+  const steps = async (count: number) => {
+    for (let step = 0; step < count; step += 1) await run.step();
+  };
+  await steps(60);
+  await handOverAll(run, workers);
+  run.hosts.recall(Number.POSITIVE_INFINITY);
+  for (const [type, node] of [
+    ['crash', 1],
+    ['crash', 2],
+    ['restart', 1],
+  ] as const) {
+    await run.act({ type, node }, 0);
+    await steps(200);
+  }
+  const files = run.hosts.durableFiles();
+  await handOverAll(run, workers);
+  expect(running.size).toBe(4);
+  for (const [id, own] of files) expect(sameFiles((await run.hosts.filesOf(id)) as DiskFiles, own)).toBe(true);
+  await run.act({ type: 'restart', node: 2 }, 0);
+  await steps(100);
+  expect(run.frames.last().hash).toBe(runScenario(run.scenario(), run.frames.head()).last.hash);
+  run.hosts.close();
+});

@@ -48,28 +48,26 @@ export class WorkerHost implements MachineHost {
     this.#onTrouble = onTrouble;
   }
 
-  /** Runs the journal in memory and writes what it leaves on the (empty) disk in one transaction; false when that fails. */
-  async begin(journal: readonly NodeInput[]): Promise<boolean> {
-    const process = await this.#start();
-    let done = process !== undefined;
-    for (let from = 0; done && from < journal.length; from += PIECE) {
-      const piece = journal.slice(from, from + PIECE);
-      done = (await process?.ask((node) => node.replay(piece, from + PIECE < journal.length))) !== undefined;
-    }
-    if (done && journal.findLast(isLifeOrDeath)?.type === 'crash') done = await this.#die();
-    if (!done) this.#lose();
-    return done;
+  /** Starts the worker, and leaves on its empty disk what the journal leads to. Returns false if that fails. */
+  begin(journal: readonly NodeInput[]): Promise<boolean> {
+    return this.#replay(journal);
   }
 
-  /** The last input is handled as usual, which commits all of them and ends the worker if it is a crash. */
   async catchUp(inputs: readonly NodeInput[]): Promise<boolean> {
-    const last = inputs.at(-1);
-    if (last === undefined) return true;
+    return inputs.length === 0 || this.#replay(inputs);
+  }
+
+  /** Handles the inputs in memory, and commits the result in one transaction. The worker ends if they leave the node crashed. */
+  async #replay(inputs: readonly NodeInput[]): Promise<boolean> {
     const process = this.#process ?? (await this.#start());
-    const isReplayed = await process?.ask((node) => node.replay(inputs.slice(0, -1), true).then(() => true));
-    if (isReplayed === true) return (await this.handle(last)) !== undefined;
-    this.#lose();
-    return false;
+    let done = process !== undefined;
+    for (let from = 0; done && from < inputs.length; from += PIECE) {
+      const piece = inputs.slice(from, from + PIECE);
+      done = (await process?.ask((node) => node.replay(piece, from + PIECE < inputs.length))) !== undefined;
+    }
+    if (done && inputs.findLast(isLifeOrDeath)?.type === 'crash') done = await this.#die();
+    if (!done) this.#lose();
+    return done;
   }
 
   async handle(input: NodeInput): Promise<NodeOutput | undefined> {

@@ -264,6 +264,22 @@ describe('going on', () => {
     expect(violations[0].frame).toBe(number);
   });
 
+  test('a live run reaches a distant outcome in the page, and then has its workers again', async () => {
+    const { session, comparison } = await openCompared({ pool: testPool() });
+    await session.openScenario(scenarioOf(['when agreed: put x = 1 at leader'], ['voters: 9']), undefined);
+    await session.runTo(600);
+    await session.act({ type: 'crash', node: leaderOf(session.frame(600)).id });
+    await session.settled();
+    const storages = new Set([session.store.getState().storage]);
+    session.store.subscribe(({ storage }) => storages.add(storage));
+    await comparison.open('preVote on');
+    await comparison.showOutcome();
+    await session.settled();
+    const [{ number, hash }] = framesShown(comparison);
+    expect([[...storages], session.store.getState().storage]).toEqual([['indexeddb', 'memory'], 'indexeddb']);
+    expect(hash).toBe(runScenario(session.scenario(), number).frames[number].hash);
+  });
+
   test('a link that is only viewed starts no worker', async () => {
     const pool = testPool();
     const testSession = await openCompared({ fragment: '#leader-crash?versus=preVote+on', pool });
