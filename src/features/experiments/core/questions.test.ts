@@ -104,3 +104,8 @@ test('the assumptions name the jitter that is added to a compared latency', () =
   expect(assumptions('flushLatency')).toContain('a random 0–1 ms added to each disk sync');
   expect(assumptions('loss')).not.toContain('added');
 });
+
+test('a cluster of the paper that could take snapshots can be compared with etcd’s core', () => {
+  const { result } = ask('election', 'algorithm', [], 1, { ...DEFAULT_SETUP, algorithm: 'paper', snapshots: true, snapshotEvery: 0 });
+  expect(result.measures[0].variants.map(({ finished }) => finished)).toEqual([1, 1]);
+});

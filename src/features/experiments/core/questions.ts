@@ -51,7 +51,10 @@ function stepsOf(question: Question, cluster: ClusterSetup, words: ExperimentWor
 }
 
 /** The cluster keeps its options, but starts by itself with empty logs and random timeouts. It must not run a user's program. */
-export function questionSource(question: Question, cluster: ClusterSetup, words: ExperimentWords): string {
+export function questionSource(question: Question, setup: ClusterSetup, words: ExperimentWords): string {
+  // No step takes a snapshot, and with this option some variants would be refused.
+  const { snapshots: _snapshots, ...withoutSnapshots } = setup;
+  const cluster = setup.snapshotEvery === 0 ? withoutSnapshots : setup;
   // Presets and links turn ticksWaitForDisk off only to keep their stored runs. A retry would be a second entry.
   const options = writeOptions({ ...cluster, firstTimeouts: [], manualStart: false, ticksWaitForDisk: true, clientRetries: 0 }, false);
   const lines = [...section('cluster', options), `runs: ${RUNS[question]}`, ...section('steps', stepsOf(question, cluster, words))];

@@ -1,18 +1,13 @@
 /** The user's programs in the work store. They share one key, and are merged program by program. */
-import * as v from 'valibot';
 import { json } from '#page/storage.ts';
 import type { WorkKind, WorkStore } from '#page/work/store.ts';
 import { finish, mixText } from '#sim';
+import type { StageResult } from '../core/check/check.ts';
 
 const PROGRAMS_KEY = 'flotilla/own-raft';
 
-const CHECKS = v.record(
-  v.string(),
-  v.array(v.object({ stage: v.picklist([1, 2, 3, 4, 5, 6]), passed: v.boolean(), isSafeAndLive: v.boolean(), runs: v.number() })),
-);
-
 /** The part of a stage's result that is stored. */
-export type StoredStage = v.InferOutput<typeof CHECKS>[string][number];
+export type StoredStage = Pick<StageResult, 'stage' | 'passed' | 'isSafeAndLive' | 'runs'>;
 
 export interface Programs {
   readonly version: 1;
@@ -41,11 +36,19 @@ export function copyOf(id: string): { readonly number: number; readonly original
   return original === undefined ? undefined : { number: Number(number), original };
 }
 
+function areChecks(checks: unknown): checks is NonNullable<Programs['checks']> {
+  const isStage = (found: unknown): boolean => {
+    const { stage, passed, isSafeAndLive, runs } = Object(found);
+    return [stage, runs].every(Number.isInteger) && [passed, isSafeAndLive].every((flag) => typeof flag === 'boolean');
+  };
+  return checks instanceof Object && Object.values(checks).every((stages) => Array.isArray(stages) && stages.every(isStage));
+}
+
 export const PROGRAMS: WorkKind<Programs> = {
   codec: json<Programs>((found) => {
     const { version, sources, solved, selected, checks } = Object(found);
     const isValid = version === 1 && [selected, ...solved, ...Object.values(sources)].every((each) => typeof each === 'string');
-    return isValid ? { version, sources, solved: [...solved], selected, ...(v.is(CHECKS, checks) && { checks }) } : undefined;
+    return isValid ? { version, sources, solved: [...solved], selected, ...(areChecks(checks) && { checks }) } : undefined;
   }),
   owns: (key) => key === PROGRAMS_KEY,
   merge(existing, incoming, base) {
