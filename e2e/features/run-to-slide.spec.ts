@@ -92,7 +92,7 @@ test('a broken part names its error, and blocks neither the student nor the lect
   await page.getByText('Lecture', { exact: true }).click();
   await button(page, 'Edit a copy').click();
   await expect(parts(page).filter({ hasText: '1. Broken' })).toContainText('Line 6: The cluster is idle');
-  for (const name of ['Handout', 'Share', 'Present']) await expect(button(page, name)).toBeEnabled();
+  for (const name of ['Handout and PowerPoint', 'Share', 'Present']) await expect(button(page, name)).toBeEnabled();
   await button(page, '2. Unreadable').click();
   await button(page, 'Edit the lesson').click();
   await expect(page.getByText(/the stage still shows the run that was open before/)).toBeVisible();

@@ -28,7 +28,7 @@ test('a student starts a received lecture, and Next leads through its parts and 
   await page.goto(await link.inputValue());
   await expect(page.getByRole('region', { name: 'For teachers' }).getByRole('button')).toHaveText([
     'Edit a copy',
-    'Handout',
+    'Handout and PowerPoint',
     'Share',
     'Present',
   ]);

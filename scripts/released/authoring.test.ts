@@ -1,7 +1,7 @@
 /** The texts that the editors of lessons and scenario files have stored. */
 import { vi } from 'vitest';
-import { LESSON_DRAFT } from '#features/create/ui/lesson-drafts.ts';
 import { ownText } from '#features/export/ui/own-text.ts';
+import { LESSON_DRAFT } from '#page/work/lesson-copies.ts';
 import { FakeStorage } from '#testkit/page/storage';
 import { placesAtLastScene } from '#testkit/ui/course/lesson/lesson-of-link';
 import { golden, testFormats } from './released.testkit.ts';

@@ -1,16 +1,18 @@
 /** A tab's view of stored work, built from the classes that the features use. */
-import { LESSON_DRAFT, LessonDrafts } from '#features/create/ui/lesson-drafts.ts';
+
 import { HOMEWORK_KINDS, StoredHomework } from '#features/homework/ui/stored-homework.ts';
 import { PROGRAMS, StoredPrograms } from '#features/own-raft/ui/stored-programs.ts';
 import { openingScenario, toCompact } from '#scenario';
 import { ATTEMPTS } from './attempts.ts';
+import { Drafts } from './drafts.ts';
+import { LESSON_DRAFT } from './lesson-copies.ts';
 import { PROGRESS } from './progress.ts';
 import { WorkStore } from './store.ts';
 
 export const KINDS = [LESSON_DRAFT, ...HOMEWORK_KINDS, PROGRAMS, PROGRESS, ATTEMPTS];
 
 export function openTab(storage, store = new WorkStore(() => storage)) {
-  return { store, lessons: new LessonDrafts(store), homework: new StoredHomework(store), programs: new StoredPrograms(store) };
+  return { store, lessons: new Drafts(store, LESSON_DRAFT), homework: new StoredHomework(store), programs: new StoredPrograms(store) };
 }
 
 export const LOGS_ITEM = { type: 'logs', question: 'electable', nodes: 3, count: 1 };

@@ -1,4 +1,5 @@
 /** Users' work in browser storage: listing it, showing whether it is saved, and restoring a backup. */
 export { useAuthoredWork } from '../files/authored-work.ts';
+export { COPY_WORDS, lessonDrafts, OutdatedCopies, useEditedLessons } from '../files/outdated-copies.tsx';
 export { isBackup, restoreWork } from '../files/restore-work.ts';
 export { StoredWork } from '../files/stored-work.tsx';

@@ -64,7 +64,11 @@ export function textView(scene: TextScene): readonly TextSection[] {
 export function pictureText(scene: TextScene, withLogs: boolean): string {
   const { frame, step, now, setup, text } = scene;
   const flatten = ({ text: own, lines = [] }: TextLine): string => (lines.length === 0 ? own : `${own} (${lines.map(flatten).join('; ')})`);
-  const lines = [...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)), ...messages(scene), ...faults(scene, [])];
+  const lines = [
+    ...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)),
+    ...(frame.flights.length === 0 ? [] : messages(scene)),
+    ...faults(scene, []),
+  ];
   return [...markTexts(step.marks, text), ...lines.map(flatten)].join('\n');
 }
 

@@ -91,7 +91,7 @@ export function DraftEditor({ id, isCut }: { readonly id: string; readonly isCut
   return (
     <ScreenAside label={words.label} className={styles.panel} isNarrow={pane !== 'both'}>
       <div className={styles.column} data-density="roomy" data-pane={pane}>
-        <BackToPart source={draft.source} />
+        <BackToPart />
         <TitleField draft={draft} onBlur={omitted.onBlur} />
         <div className={styles.tabs} data-density="dense">
           <Segmented
@@ -199,7 +199,7 @@ function TitleField({ draft: { source, change }, onBlur }: TitleFieldProps): Rea
   );
 }
 
-function Foot({ draft: { id, source, read }, analysis }: { readonly draft: DraftState; readonly analysis: Analysis | undefined }) {
+function Foot({ draft: { source, read }, analysis }: { readonly draft: DraftState; readonly analysis: Analysis | undefined }) {
   const { create: words } = useWords(CREATE_WORDS);
   const { exports } = useWords(EXPORT_WORDS);
   const run = finishedRun(analysis);
@@ -238,7 +238,7 @@ function Foot({ draft: { id, source, read }, analysis }: { readonly draft: Draft
       <Button kind="strong" title={words.previewAbout} disabled={run === undefined} onClick={preview}>
         {words.preview}
       </Button>
-      <AddToAssignment lesson={{ source, draft: id }} disabled={run === undefined} />
+      <AddToAssignment lesson={{ source }} disabled={run === undefined} />
       <Menu label={words.more} title={words.more} face={<Icon name="more" />} tone="bare" align="end" opensUp>
         <MenuItem title={exports.file.download} onClick={download} />
         <ManualLink page="lessons">{words.manual}</ManualLink>

@@ -1,15 +1,28 @@
 import { expect, test } from 'vitest';
-import { earlierVersion } from './lesson-versions.ts';
+import { fetchProgram } from '#programs';
+import { keyChangeOf } from './lesson-versions.ts';
 
-const lesson = (title, draft) => ({ type: 'lesson', source: `scenario: ${title}`, draft });
-const ITEMS = [{ type: 'logs' }, lesson('Votes', 'a'), lesson('Logs')];
+const COPY = `scenario: Votes
+steps:
+  at 10ms: scene "Waiting": Nobody leads.
+  ask "Who will lead?": nodes[n].role == "leader"
+  when leader: scene "Elected": It has won.
+`;
+const CORRECTED = COPY.replace('"leader"', '"follower"');
 
-test.each([
-  ['a renamed draft', 'Elections', 'a', 1],
-  ['another draft with the same title', 'Votes', 'b', undefined],
-  ['a file with the title of a draft', 'Votes', undefined, 1],
-  ['a draft with the title of a pasted lesson', 'Logs', 'b', 2],
-  ['a new lesson', 'Reads', undefined, undefined],
-])('%s', (_, title, draft, position) => {
-  expect(earlierVersion(ITEMS, `scenario: ${title}\nseed: 2`, draft)).toBe(position);
+const changeTo = (source) => keyChangeOf(0, COPY, source, fetchProgram);
+
+test('a reworded note changes no key', async () => {
+  expect(await changeTo(COPY.replace('Nobody leads.', 'There is no leader yet.'))).toBeUndefined();
+});
+
+test('a corrected key is a change, whose digest outlasts a reworded note but not another correction', async () => {
+  const { digest, isBroken } = await changeTo(CORRECTED);
+  expect(isBroken).toBe(false);
+  expect((await changeTo(CORRECTED.replace('It has won.', 'Done.'))).digest).toBe(digest);
+  expect((await changeTo(CORRECTED.replace('lead?', 'follow?'))).digest).not.toBe(digest);
+});
+
+test('a lesson with an error may hold a correction', async () => {
+  expect(await changeTo(`${COPY}  nonsense\n`)).toMatchObject({ isBroken: true });
 });

@@ -1,16 +1,36 @@
-/** Recognises the earlier version of a lesson among the items of an assignment. */
-import { readScenarioFile } from '#scenario';
-import type { Item } from './format.ts';
+/** Compares an assignment's copy of a lesson with the edited lesson, by what decides the scores. */
+import type { ProgramLoader } from '#scenario';
+import { digestOf } from './question-identity.ts';
+import { BrokenLessonError, sectionOf } from './worksheet.ts';
 
-function titleOf(source: string): string | undefined {
-  const read = readScenarioFile(source);
-  return read.ok ? read.file.title : undefined;
+export interface KeyChange {
+  /** The index of the item. */
+  readonly position: number;
+  /** The text of the edited lesson. */
+  readonly source: string;
+  /** The edited lesson has an error, so its questions are not known. */
+  readonly isBroken: boolean;
+  /** Changes when the questions or keys of either text change. */
+  readonly digest: string;
 }
 
-/** Returns the position of the item from the same draft. Where either has no draft, such as a file or a link, the title decides. */
-export function earlierVersion(items: readonly Item[], source: string, draft: string | undefined): number | undefined {
-  const title = titleOf(source);
-  const byDraft = items.findIndex((item) => item.type === 'lesson' && draft !== undefined && item.draft === draft);
-  const byTitle = items.findIndex((item) => item.type === 'lesson' && !(draft && item.draft) && titleOf(item.source) === title);
-  return [byDraft, byTitle].find((position) => position >= 0);
+async function identitiesOf(source: string, loadProgram: ProgramLoader): Promise<string | undefined> {
+  try {
+    const { tasks } = await sectionOf({ type: 'lesson', source }, 1, 'en', loadProgram);
+    return JSON.stringify(tasks.map(({ identity }) => identity));
+  } catch (error) {
+    if (error instanceof BrokenLessonError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns undefined if both texts have the same questions and keys, as they do after a note is reworded. */
+export async function keyChangeOf(
+  position: number,
+  copy: string,
+  source: string,
+  loadProgram: ProgramLoader,
+): Promise<KeyChange | undefined> {
+  const [before, after] = [await identitiesOf(copy, loadProgram), await identitiesOf(source, loadProgram)];
+  return before === after ? undefined : { position, source, isBroken: after === undefined, digest: digestOf(before, after ?? source) };
 }

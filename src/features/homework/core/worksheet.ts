@@ -8,6 +8,7 @@ import {
   generateDecision,
   generatePitfall,
   HOMEWORK_KINDS,
+  type LessonStep,
   loadLessonOptions,
   loadRunOptions,
   logsOfFrame,
@@ -37,8 +38,9 @@ import { changeIdentity, decisionIdentity, lessonIdentities, logsIdentity } from
 /** A lesson's question, with what a printed sheet shows in place of the stage. */
 interface LessonQuestion {
   readonly question: Question;
-  /** The text of the scene that asks it. It is empty after the lesson's first question, whose answer it could reveal. */
-  readonly intro: string;
+  /** All scenes of the lesson, and the index of the one that asks the question. */
+  readonly steps: readonly LessonStep[];
+  readonly position: number;
   /** The text of the scene that answers it. */
   readonly explanation: string;
   /** Absent if the cluster's state cannot be written as given logs, or if all logs are empty. */
@@ -150,14 +152,13 @@ export async function sectionOf(
 
 function lessonQuestions({ steps, frames, scenario }: CourseRun): readonly Content[] {
   const { given } = scenario.cluster;
-  const first = steps.findIndex(({ question }) => question !== undefined);
-  return steps.flatMap(({ question, note }, at): readonly Content[] => {
+  return steps.flatMap(({ question }, at): readonly Content[] => {
     const frame = question && frames[question.frame];
     if (question === undefined) return [];
     const state = frame && logsOfFrame(frame, given);
     const logs = state?.ok && state.logs.some(({ entries }) => entries.length > 0) ? state.logs : undefined;
     const isAboutGivenLogs = given !== undefined && logs !== undefined && ['origin', 'boot'].includes(frame?.event.type ?? '');
-    return [{ type: 'choice', question, intro: at === first ? note : '', explanation: steps[at + 1]?.note ?? '', logs, isAboutGivenLogs }];
+    return [{ type: 'choice', question, steps, position: at, explanation: steps[at + 1]?.note ?? '', logs, isAboutGivenLogs }];
   });
 }
 

@@ -21,7 +21,7 @@ export function AddItem({ onClose }: AddItemProps): ReactNode {
   const { compose, change, kinds, itemTypes } = text.homework;
   const entries: readonly PickerEntry[] = [
     ...useAuthoredWork().flatMap(({ id, title, detail, source }) =>
-      source === undefined ? [] : { id, group: compose.drafts, title, about: detail, add: () => void addLesson(source, id) },
+      source === undefined ? [] : { id, group: compose.drafts, title, about: detail, add: () => void addLesson(source) },
     ),
     { id: 'pasted', group: compose.drafts, title: compose.own, about: compose.ownHint, form: <PastedLesson onClose={onClose} /> },
     ...QUESTION_KINDS.map((question) => ({

@@ -2,13 +2,14 @@
 
 import { type ReactNode, useState } from 'react';
 import { useRoute } from '#page/route.ts';
+import { titleOf } from '#page/work/drafts.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { NumberInput } from '#ui/controls/number-input.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { moveItem, UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
 import { Box, Field, Note, Row, Section } from '#ui/kit/pages.ts';
-import { StoredWork, useAuthoredWork } from '#ui/kit/stored-work.ts';
+import { COPY_WORDS, StoredWork, useEditedLessons } from '#ui/kit/stored-work.ts';
 import {
   type Assignment,
   fingerprintOf,
@@ -22,6 +23,7 @@ import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { AddItem } from './add-item.tsx';
 import styles from './homework.module.css';
+import { copiesIn } from './lesson-items.ts';
 import { addItem, addLesson } from './opening.ts';
 import { draftId } from './route.ts';
 import { assignmentHistory, setDraft, useStoredHomework } from './state.ts';
@@ -38,6 +40,7 @@ export function Compose(): ReactNode {
   const [isAdding, setAdding] = useState(false);
   const history = undoActions(assignmentHistory(id), (text) => homework.editDraft(JSON.parse(text), id));
   useUndoKeys(history);
+  const edited = useEditedLessons(copiesIn(draft));
   const isEmpty = draft.items.length === 0;
   return (
     <>
@@ -52,7 +55,7 @@ export function Compose(): ReactNode {
         <ol className={styles.items}>
           {draft.items.map((_, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
-            <ItemRow key={at} draft={draft} at={at} section={sheet?.sections[at]} />
+            <ItemRow key={at} draft={draft} at={at} section={sheet?.sections[at]} edited={edited[at]?.source} />
           ))}
         </ol>
         <Row>
@@ -111,15 +114,17 @@ interface ItemRowProps {
   readonly at: number;
   /** Undefined while the lessons are being played. */
   readonly section: SheetSection | undefined;
+  /** The text of the item's lesson, if the copy is outdated. */
+  readonly edited: string | undefined;
 }
 
-function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
+function ItemRow({ draft, at, section, edited }: ItemRowProps): ReactNode {
+  const { copies } = useWords(COPY_WORDS);
   const words = useWords(HOMEWORK_WORDS).homework;
   const item = draft.items[at] as Item;
   const others = draft.items.toSpliced(at, 1);
   const moveTo = (to: number): void => setDraft({ ...draft, items: others.toSpliced(to, 0, item) });
   const type = section?.tasks[0]?.type === 'challenge' ? 'challenge' : section?.item.type;
-  const edited = useAuthoredWork().find(({ id, source }) => item.type === 'lesson' && id === item.draft && source !== item.source);
   return (
     <li data-number-alerts>
       <div className={styles.grow}>
@@ -127,13 +132,14 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
           {at + 1}. {section?.tasks[0]?.type === 'change' ? section.tasks[0].text : section && sectionTitle(words, section)}
         </strong>
         <small>{section && type ? `${words.itemTypes[type]} · ${words.points(pointsOf(section.tasks))}` : words.loading}</small>
+        {edited !== undefined && <p>{copies.differs(titleOf(edited))}</p>}
         {item.type === 'logs' && (
           <div className={styles.generated}>
             <GeneratedFields item={item} at={at} />
           </div>
         )}
       </div>
-      {edited !== undefined && <Button onClick={() => void addLesson(edited.source ?? '', edited.id)}>{words.compose.update}</Button>}
+      {edited !== undefined && <Button onClick={() => void addLesson(edited, at)}>{copies.update}</Button>}
       <label className={styles.points}>
         {words.compose.points}
         <NumberInput

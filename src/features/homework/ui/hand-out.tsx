@@ -6,8 +6,10 @@ import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
 import { DocumentDialog } from '#ui/kit/links.ts';
 import { Note } from '#ui/kit/pages.ts';
+import { OutdatedCopies } from '#ui/kit/stored-work.ts';
 import { type Assignment, documentFragment, fileName, writeDocument } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
+import { copiesIn } from './lesson-items.ts';
 import { draftId, showView } from './route.ts';
 import { useSharedDraft, useStoredHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
@@ -44,7 +46,14 @@ function ShareAssignment({ published }: { readonly published: Assignment }): Rea
   const makeFragment = useCallback(() => documentFragment(assignment), [assignment]);
   const saveFile = (): void => save(fileName([assignment.title, 'assignment'], 'json'), writeDocument(assignment), 'application/json');
   return (
-    <DocumentDialog title={words.share} text={words.keep} makeFragment={makeFragment} onSave={saveFile} onClose={closeDialog}>
+    <DocumentDialog
+      title={words.share}
+      text={words.keep}
+      fields={<OutdatedCopies copies={copiesIn(assignment)} />}
+      makeFragment={makeFragment}
+      onSave={saveFile}
+      onClose={closeDialog}
+    >
       <Note>{words.notSecure}</Note>
     </DocumentDialog>
   );

@@ -11,7 +11,6 @@ import type { Language } from '#view/text';
 import type { Assignment, Item, Received, Result } from '../core/index.ts';
 import {
   carryResult,
-  earlierVersion,
   fingerprintOf,
   HOMEWORK_LIMITS,
   isResult,
@@ -24,6 +23,7 @@ import {
 } from '../core/index.ts';
 import { problemText, rejectionText } from '../view/index.ts';
 import { readSources } from './grading-host.ts';
+import { lessonItem, positionOfLesson } from './lesson-items.ts';
 import { draftId, linkedDocument, showView, VIEWS, viewOf } from './route.ts';
 import { notify, notifyRefused, setDraft, useSharedDraft } from './state.ts';
 import { gradings, WAITING } from './stored-grading.ts';
@@ -166,8 +166,8 @@ export async function openRoute(route: Route, linkName: string): Promise<void> {
     await grade([{ ok: true, document: result, source: linkName }], true);
 }
 
-async function takeOffer({ source, draft, opensShare }: LessonOffer): Promise<void> {
-  const isAdded = await addLesson(source, draft);
+async function takeOffer({ source, opensShare }: LessonOffer): Promise<void> {
+  const isAdded = await addLesson(source);
   if (isAdded && opensShare) useSharedDraft.setState(draftId(), true);
 }
 
@@ -228,10 +228,10 @@ export function addItem(item: Item, position?: number): boolean {
 }
 
 /**
- * `text`: the source of a lesson or challenge, or its link. `draft`: the id of its draft. The lesson replaces its earlier version, if the
- * assignment has one. The text or the link of an assignment opens a copy of that instead.
+ * `text`: the source of a lesson or challenge, or its link. The lesson replaces the item at `replaced`, or else
+ * its earlier version if the assignment has one. The text or the link of an assignment opens a copy of that instead.
  */
-export async function addLesson(text: string, draft?: string): Promise<boolean> {
+export async function addLesson(text: string, replaced?: number): Promise<boolean> {
   const isLink = !/^\s*(?:scenario|title)\s*[:：]/im.test(text);
   const [read] = isLink ? readDocuments(text) : [];
   if (read?.ok && !isResult(read.document)) return editCopy(read.document).then(() => true);
@@ -246,10 +246,9 @@ export async function addLesson(text: string, draft?: string): Promise<boolean> 
   const error = played.ok ? played.run.misfits?.[0] : (played.problems[0] ?? played.trouble);
   if (error !== undefined) notify(({ compose }) => compose.lessonError(error.line));
   if (!played.ok || error !== undefined || id !== draftId()) return false;
-  const { items } = homework.draft(id);
-  const position = earlierVersion(items, source, draft);
-  const earlier = position === undefined ? undefined : items[position];
-  const isAdded = addItem({ ...(earlier?.type === 'lesson' && earlier), type: 'lesson', source, ...(draft && { draft }) }, position);
+  const assignment = homework.draft(id);
+  const position = replaced ?? positionOfLesson(assignment, source);
+  const isAdded = addItem(lessonItem(source, assignment.items[position ?? -1]), position);
   if (isAdded && position !== undefined) notify(({ compose }) => compose.replaced(position + 1), false);
   return isAdded;
 }

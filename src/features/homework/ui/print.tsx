@@ -6,6 +6,7 @@ import { NumberInput } from '#ui/controls/number-input.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DecisionBoard } from '#ui/kit/decision.ts';
 import { Box, Field, Note, Row } from '#ui/kit/pages.ts';
+import { OutdatedCopies } from '#ui/kit/stored-work.ts';
 import {
   type Assignment,
   fingerprintOf,
@@ -21,8 +22,9 @@ import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { dueText } from './due-text.ts';
 import shared from './homework.module.css';
+import { copiesIn } from './lesson-items.ts';
 import { LogsTable } from './logs-table.tsx';
-import { type PrintedQuestion, printedTask, printedVariant } from './printed-questions.ts';
+import { isOmitted, type PrintedQuestion, printedTask, printedVariant } from './printed-questions.ts';
 import styles from './question.module.css';
 import { useView } from './route.ts';
 import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
@@ -79,6 +81,7 @@ export function Print(): ReactNode {
   const [count, setCount] = useState(assignment === undefined ? 4 : 1);
   const [series, setSeries] = useState(() => firstSeries(assignment));
   const variants = useVariants(printed === undefined ? spec : sheet, series, count);
+  const omitted = sheet?.tasks.filter(isOmitted).length ?? 0;
   // A click on Print can itself change the count, by taking the focus from its field, so printing waits for the variants.
   const [wantsPrint, setWantsPrint] = useState(false);
   useEffect(() => {
@@ -116,6 +119,8 @@ export function Print(): ReactNode {
             {words.print}
           </Button>
         </Row>
+        {omitted > 0 && <p>{words.omitted(omitted)}</p>}
+        <OutdatedCopies copies={copiesIn(printed)} />
       </Box>
       {variants.length > 0 && (
         <div className={styles.paper}>
@@ -175,7 +180,7 @@ interface QuestionProps {
 
 function Question({
   label,
-  question: { logs, decision, blanks, asked, prompt, options },
+  question: { logs, decision, blanks, asked, title, prompt, options },
   Heading = 'h3',
   children,
 }: QuestionProps): ReactNode {
@@ -185,6 +190,7 @@ function Question({
       <Heading>{children}</Heading>
       {decision !== undefined ? <DecisionBoard situation={decision} /> : logs !== undefined && <LogsTable logs={logs} asked={asked} />}
       <div>
+        {title && <strong>{title}</strong>}
         <p>{screen.sentences(prompt)}</p>
         <ul className={styles.boxes}>
           {options.map((option) => (

@@ -13,6 +13,7 @@ import {
   writeCommand,
 } from '#scenario';
 import type { GivenLogs } from '#sim';
+import { withoutAnswers } from '#ui/kit/lesson.ts';
 import type { Language } from '#view/text';
 import { decisionOf, type LogQuestion, type Task, variantOf, type Worksheet } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
@@ -24,6 +25,8 @@ export interface PrintedQuestion {
   readonly asked?: { readonly node: number; readonly index: number };
   /** Replaces `logs`. */
   readonly decision?: Decision | undefined;
+  /** The title of the scene that sets the question up. */
+  readonly title?: string | undefined;
   /** The names of the values that the student writes down. */
   readonly blanks?: readonly string[];
   readonly prompt: readonly string[];
@@ -44,6 +47,26 @@ export function printedVariant(language: Language, question: LogQuestion): Print
   };
 }
 
+function printedChoice(language: Language, task: Task & { type: 'choice' }): PrintedQuestion {
+  const { homework: words } = HOMEWORK_WORDS[language];
+  const { question, steps, position, explanation, logs, isAboutGivenLogs } = task;
+  const labelOf = ({ text, node }: Choice): string => text || words.question.node(node);
+  const answer = question.choices.filter(({ isRight }) => isRight).map(labelOf);
+  const key = { answer: answer.join(words.question.separator), reasons: [explanation] };
+  const { scenes } = withoutAnswers(steps);
+  const scene = scenes[position];
+  if (scene === undefined) return { ...key, prompt: [words.print.onScreen], options: [] };
+  // A question can have an empty scene of its own, after the scene that sets it up.
+  const setUp = scene.isBare
+    ? undefined
+    : scenes.slice(0, position + 1).findLast((each) => each?.frame === scene.frame && (each.name || each.note));
+  const prompt = [setUp?.note ?? '', question.text, isAboutGivenLogs || question.decision ? '' : words.print.seeLesson].filter(Boolean);
+  return { ...key, title: setUp?.name, logs, decision: question.decision, prompt, options: question.choices.map(labelOf) };
+}
+
+/** True if a printed sheet leaves the task's question out. */
+export const isOmitted = (task: Task): boolean => task.type === 'choice' && withoutAnswers(task.steps).scenes[task.position] === undefined;
+
 /** `student` seeds the generated questions. */
 export function printedTask(language: Language, sheet: Worksheet, task: Task, student: string): PrintedQuestion {
   const { homework: words } = HOMEWORK_WORDS[language];
@@ -63,20 +86,8 @@ export function printedTask(language: Language, sheet: Worksheet, task: Task, st
         reasons: [ruleOf(own, decision)],
       };
     }
-    case 'choice': {
-      const { question, intro, explanation, logs, isAboutGivenLogs } = task;
-      const labelOf = ({ text, node }: Choice): string => text || words.question.node(node);
-      const prompt = [intro, question.text, isAboutGivenLogs || question.decision ? '' : words.print.seeLesson].filter(Boolean);
-      const answer = question.choices.filter(({ isRight }) => isRight).map(labelOf);
-      return {
-        logs,
-        decision: question.decision,
-        prompt,
-        options: question.choices.map(labelOf),
-        answer: answer.join(words.question.separator),
-        reasons: [explanation],
-      };
-    }
+    case 'choice':
+      return printedChoice(language, task);
     case 'change': {
       const { outcomes, question } = words.change;
       const [, , reason = ''] = RULE_CHANGES.find(({ en }) => en[1] === task.item.text)?.[language] ?? [];

@@ -17,6 +17,8 @@ interface DocumentDialogProps {
   readonly fields?: ReactNode;
   /** Returns the fragment of the link. The link is made and copied again whenever this function changes. */
   readonly makeFragment: () => Promise<string>;
+  /** A sentence that says what to do if the link is too long for a QR code. */
+  readonly withoutCode?: string;
   readonly onSave: () => void;
   readonly onClose: () => void;
   readonly children?: ReactNode;

@@ -6,7 +6,7 @@ import { useText } from '../../session-context.tsx';
 import { copyText } from './copy.ts';
 import { QrCode } from './lazy-qr.ts';
 import { LocalAddress } from './local-address.tsx';
-import { LONG_LINK } from './moment.ts';
+import { LONG_LINK, QR_LIMIT } from './moment.ts';
 import styles from './share.module.css';
 
 export type CopyOutcome = 'copied' | 'by-hand';
@@ -24,10 +24,23 @@ interface LinkDialogProps {
   readonly onClose: () => void;
   /** The options and warnings that stand above the QR code. */
   readonly notes: ReactNode;
+  /** A sentence that says what to do if the link is too long for a QR code. */
+  readonly withoutCode?: string | undefined;
   readonly children?: ReactNode;
 }
 
-export function LinkDialog({ title, text, fields, link, outcome, onCopy, onClose, notes, children }: LinkDialogProps): ReactNode {
+export function LinkDialog({
+  title,
+  text,
+  fields,
+  link,
+  outcome,
+  onCopy,
+  onClose,
+  notes,
+  withoutCode,
+  children,
+}: LinkDialogProps): ReactNode {
   const { share } = useText();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
@@ -65,6 +78,7 @@ export function LinkDialog({ title, text, fields, link, outcome, onCopy, onClose
       <LocalAddress />
       {/* A long link has no QR code, and the notes already say that it is long. */}
       {link.length <= LONG_LINK && <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>}
+      {withoutCode !== undefined && link.length > QR_LIMIT && <p className={styles.muted}>{withoutCode}</p>}
       {children}
     </Dialog>
   );

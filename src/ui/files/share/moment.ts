@@ -19,6 +19,9 @@ export interface View {
 /** A link with more characters than this gets a warning. It is the length of a message in Discord. */
 export const LONG_LINK = 2_000;
 
+/** The QR code of a link with more characters has squares that are too small for a phone's camera across a lecture hall. */
+export const QR_LIMIT = 1_500;
+
 /**
  * In full, as people send it. `notes`: what who presents wants to say goes with it. `preview`: by way of the page that tells a chat what the
  * scenario is about (scripts/build/preview-pages.ts).

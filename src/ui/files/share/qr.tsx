@@ -1,10 +1,9 @@
 /** A QR code as one path. Fetched when somebody asks for it. */
 import { encode } from 'uqr';
 import { useText } from '../../session-context.tsx';
+import { QR_LIMIT } from './moment.ts';
 import styles from './share.module.css';
 
-/** Characters; more make squares too small for a phone's camera across a lecture hall. */
-const QR_LIMIT = 1_500;
 /** White squares around it that readers need. */
 const MARGIN = 4;
 

@@ -5,11 +5,12 @@ import { useRoute } from '#page/route.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { Alert, Crumbs } from '#ui/kit/pages.ts';
+import { OutdatedCopies } from '#ui/kit/stored-work.ts';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { editedPart } from './edited-part.ts';
 import { LectureNotSaved } from './not-saved.tsx';
 
-export function BackToPart({ source }: { readonly source: string }): ReactNode {
+export function BackToPart(): ReactNode {
   const { create, present } = useWords(CREATE_WORDS);
   const { lecture: words } = create;
   useWorkStore();
@@ -22,7 +23,7 @@ export function BackToPart({ source }: { readonly source: string }): ReactNode {
   return (
     <>
       <Crumbs parents={[{ title: lecture.title || words.untitled, to }]}>{present.part(index + 1, lecture.parts.length)}</Crumbs>
-      {part.source !== source && <Alert>{words.partBehind}</Alert>}
+      <OutdatedCopies copies={[{ source: part.source, draft: part.id }]} />
       <LectureNotSaved workKey={key} />
     </>
   );

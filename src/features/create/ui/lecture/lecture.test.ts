@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { FakeStorage } from '#page/storage.testkit.ts';
 import { restoreBackup } from '#page/work/backup.ts';
+import { Drafts } from '#page/work/drafts.ts';
+import { LESSON_DRAFT } from '#page/work/lesson-copies.ts';
 import { WorkStore } from '#page/work/store.ts';
-import { LESSON_DRAFT, LessonDrafts } from '../lesson-drafts.ts';
 import { LECTURE, packLecture, readLectureFile, unpackLecture, withoutNotes, writeLectureFile } from './lecture.ts';
 
 /** Never edit this payload: it must open in every later release. */
@@ -60,7 +61,7 @@ const sourcesIn = (store) => store.list(LECTURE).map(([, { parts }]) => parts[0]
 
 test('a stored lecture of version 1 keeps the text that it showed, whatever happens to the lesson', () => {
   const store = storeWith(formerWork('corrected'));
-  const drafts = new LessonDrafts(store);
+  const drafts = new Drafts(store, LESSON_DRAFT);
   for (const change of [() => drafts.write('x1', 'later'), () => drafts.remove('x1')]) {
     store.upgrade(LECTURE);
     change();

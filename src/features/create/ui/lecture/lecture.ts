@@ -1,9 +1,9 @@
 /** A lecture: a title and an ordered list of parts. Its JSON is stored in the browser, packed into its link, and saved as its file. */
 
 import { json, parseItem } from '#page/storage.ts';
+import { LESSON_DRAFT } from '#page/work/lesson-copies.ts';
 import { isLaterVersion, type WorkKind } from '#page/work/store.ts';
 import { COURSE, deflate, inflate, PRESETS } from '#scenario';
-import { DRAFT_PREFIX, LESSON_DRAFT } from '../lesson-drafts.ts';
 import { jsonErrorLine } from './json-error.ts';
 
 export const LECTURE_PREFIX = 'flotilla/lecture/';
@@ -17,7 +17,7 @@ export const LECTURE_LIMITS = { parts: 100, title: 80, text: 2_000, characters: 
 export const LECTURE_BYTES = 4 * LECTURE_LIMITS.characters;
 
 /**
- * `own` is a copy of the text of the draft `id`. `course` and `preset` name built-in files. `notes` are for the speaker.
+ * `own` is a copy of a lesson, and `id` names the draft that had its text, if one did. `course` and `preset` name built-in files. `notes` are for the speaker.
  * `story` is the id of a rule whose story ends the part. An unknown id is ignored.
  */
 export type Part = { readonly notes?: string; readonly story?: string } & (
@@ -103,7 +103,7 @@ export const LECTURE: WorkKind<Lecture> = {
     if (lecture.version === VERSION) return lecture;
     const parts = lecture.parts.map((part) =>
       part.type === 'own'
-        ? { ...part, source: parseItem(LESSON_DRAFT.codec, textAt(DRAFT_PREFIX + part.id))?.source ?? part.source }
+        ? { ...part, source: parseItem(LESSON_DRAFT.codec, textAt(LESSON_DRAFT.prefix + part.id))?.source ?? part.source }
         : part,
     );
     return { ...lecture, version: VERSION, parts };

@@ -14,12 +14,18 @@ import { imageAddress } from './handout-figure.tsx';
 import styles from './lecture.module.css';
 import { firstSentence, previewScene, slidePreview } from './part-preview.ts';
 
-export function PartPicture({ part }: { readonly part: DeckPart }): ReactNode {
+interface PartPictureProps {
+  readonly part: DeckPart;
+  /** A run that asks for a prediction shows how it ends. Only the author's editor may do that, because a class sees the overview. */
+  readonly showsOutcome?: boolean;
+}
+
+export function PartPicture({ part, showsOutcome = false }: PartPictureProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const isNear = useIsNear(box);
   return (
     <div ref={box} className={styles.picture} aria-hidden="true" inert>
-      {isNear && <Preview {...part} />}
+      {isNear && <Preview {...part} showsOutcome={showsOutcome} />}
     </div>
   );
 }
@@ -37,9 +43,9 @@ function useIsNear(box: RefObject<HTMLElement | null>): boolean {
 }
 
 /** Each edit of a lecture makes new parts, and only those with other fields are laid out again. */
-const Preview = memo(function Preview(part: DeckPart): ReactNode {
+const Preview = memo(function Preview(part: DeckPart & { readonly showsOutcome: boolean }): ReactNode {
   const experiments = useExperiments(part.type === 'experiment');
-  if (part.type === 'lesson') return <LessonPicture source={part.source} />;
+  if (part.type === 'lesson') return <LessonPicture source={part.source} showsOutcome={part.showsOutcome} />;
   if (part.type === 'experiment') return experiments?.smallPlot(part.experiment) ?? <Icon path={ICONS.plot} size={48} />;
   const preview = slidePreview(part.text);
   if ('picture' in preview) {
@@ -72,8 +78,13 @@ function useTurn(isWaiting: boolean): boolean {
   return useQueue(({ ids }) => ids[0] === id) && isWaiting;
 }
 
-function LessonPicture({ source }: { readonly source: string }): ReactNode {
-  const { key, drawn, onDrawn } = useDrawing(source, useRef(null), false);
+interface LessonPictureProps {
+  readonly source: string;
+  readonly showsOutcome: boolean;
+}
+
+function LessonPicture({ source, showsOutcome }: LessonPictureProps): ReactNode {
+  const { key, drawn, onDrawn } = useDrawing(`${showsOutcome} ${source}`, useRef(null), false);
   const hasTurn = useTurn(drawn === undefined);
   const { language } = useText();
   const sentence = useMemo(() => firstSentence(source, language), [source, language]);
@@ -81,18 +92,19 @@ function LessonPicture({ source }: { readonly source: string }): ReactNode {
   return (
     <span aria-busy={drawn === undefined}>
       {sentence === '' ? <Icon name="cluster" size={32} /> : <span className={styles.standIn}>{sentence}</span>}
-      {hasTurn && <LessonEasel key={key} source={source} onDrawn={onDrawn} />}
+      {hasTurn && <LessonEasel key={key} source={source} showsOutcome={showsOutcome} onDrawn={onDrawn} />}
     </span>
   );
 }
 
-function LessonEasel({ source, onDrawn }: { readonly source: string; readonly onDrawn: (drawn: Drawn) => void }): ReactNode {
+function LessonEasel({ source, showsOutcome, onDrawn }: LessonPictureProps & { readonly onDrawn: (drawn: Drawn) => void }): ReactNode {
   // The cluster identifies a part better than a decision board, whichever question the part asks.
   const { run, failure } = usePartRun({ source, edition: '1.7' });
-  const still = useMemo(
-    () => (run?.steps.length ? lessonStill(run, placeAt(isPrediction(run.steps[0]) ? 0 : previewScene(run.steps))) : undefined),
-    [run],
-  );
+  const still = useMemo(() => {
+    if (!run?.steps.length) return undefined;
+    const ofPrediction = showsOutcome ? run.steps.length - 1 : 0;
+    return lessonStill(run, placeAt(isPrediction(run.steps[0]) ? ofPrediction : previewScene(run.steps)));
+  }, [run, showsOutcome]);
   const onPicture = useCallback(
     async (picture: Picture | undefined) => onDrawn({ image: picture && (await imageAddress(picture)), fragment: undefined }),
     [onDrawn],

@@ -18,7 +18,7 @@ const PNG_WIDTH = 1_800;
 interface PowerPointButtonProps {
   readonly title: string;
   /** Undefined until all pictures are drawn. */
-  readonly slides: (() => Promise<readonly Slide[]>) | undefined;
+  readonly slides: ((signal: AbortSignal) => Promise<readonly Slide[]>) | undefined;
   readonly kind?: 'strong' | 'quiet';
 }
 
@@ -28,7 +28,8 @@ export function PowerPointButton({ title, slides, kind = 'quiet' }: PowerPointBu
   const { powerPoint: words } = create.lecture;
   const { said, busy, say, run, stop } = useWork();
   const download = async (signal: AbortSignal): Promise<void> => {
-    const [writer, content = []] = await Promise.all([WRITER.fetchOrFail().catch(() => undefined), slides?.()]);
+    say(words.drawing);
+    const [writer, content = []] = await Promise.all([WRITER.fetchOrFail().catch(() => undefined), slides?.(signal)]);
     if (writer === undefined) return say(screen.notLoaded.text, true);
     const onProgress = (done: number, total: number): void => void (signal.aborted || say(words.writing(done + 1, total)));
     const options = { title, language: language === 'zh' ? 'zh-CN' : 'en-GB', linkTooLong: words.linkTooLong };

@@ -1,6 +1,5 @@
 /** The job of Export that downloads the open run's story for PowerPoint. */
 import { type ReactNode, useCallback, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { useWords } from '#ui/feature-text.ts';
 import { LocalAddress } from '#ui/kit/links.ts';
 import { Note, Row } from '#ui/kit/pages.ts';
@@ -8,11 +7,12 @@ import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../../text/index.ts';
 import { AddingLink } from '../lecture/adding-link.tsx';
 import paper from '../lecture/handout.module.css';
-import { HandoutLesson, type SlideSource } from '../lecture/handout-lesson.tsx';
+import type { SlideSource } from '../lecture/handout-lesson.tsx';
 import { type Part, sourceOf } from '../lecture/lecture.ts';
 import { partTitle } from '../lecture/lecture-parts.ts';
 import { useLightTheme } from '../lecture/light-theme.ts';
 import { PowerPointButton } from './powerpoint-button.tsx';
+import { SlideEasel } from './slide-easel.tsx';
 
 export function RunSlides(): ReactNode {
   const session = useSession();
@@ -20,7 +20,7 @@ export function RunSlides(): ReactNode {
   const { powerPoint: words } = text.create.lecture;
   const [part, setPart] = useState<Part>();
   const [slides, setSlides] = useState<SlideSource>();
-  const onDone = useCallback((_position: number, source: SlideSource) => setSlides(() => source), []);
+  const onDrawn = useCallback((source: SlideSource) => setSlides(() => source), []);
   const source = part && sourceOf(part);
   const title = part === undefined ? '' : partTitle(text, part);
   const isDrawing = source !== undefined && slides === undefined;
@@ -34,13 +34,7 @@ export function RunSlides(): ReactNode {
         <PowerPointButton kind="strong" title={title} slides={slides && (() => slides(title, true))} />
       </Row>
       <LocalAddress />
-      {source !== undefined &&
-        createPortal(
-          <div className={paper.unseen} aria-hidden="true">
-            <HandoutLesson source={source} edition="1.7" partFragment={undefined} position={0} hasAnswers onDone={onDone} />
-          </div>,
-          document.body,
-        )}
+      {source !== undefined && <SlideEasel source={source} edition="1.7" onDrawn={onDrawn} />}
     </section>
   );
 }

@@ -2,7 +2,7 @@
 import { elementPicture } from '#ui/kit/pictures.ts';
 import { imageAddress } from '../lecture/handout-figure.tsx';
 import { inLightTheme } from '../lecture/light-theme.ts';
-import type { Block, Link, Paragraph, Slide, Table } from './slide.ts';
+import { type Block, type Link, type Paragraph, plain, type Run, type Slide, type Table, textOf } from './slide.ts';
 
 const BLOCKS = 'p, li, pre, table';
 const PROOF = '[data-part="printed-proof"]';
@@ -13,7 +13,10 @@ export async function textSlides(section: HTMLElement, title: string): Promise<r
   const figures = figureSlides(section, title);
   const proofs = await Promise.all([...section.querySelectorAll<HTMLElement>(PROOF)].map((proof) => proofSlide(proof, title)));
   const [only] = figures;
-  if (only !== undefined && figures.length === 1) return [{ ...only, blocks: [...blocks, ...only.blocks] }, ...proofs];
+  // The picture's caption stays before a table, which has slides of its own.
+  const tableAt = blocks.findIndex((block) => 'rows' in block);
+  if (only !== undefined && figures.length === 1)
+    return [{ ...only, blocks: tableAt < 0 ? [...blocks, ...only.blocks] : [...only.blocks, ...blocks] }, ...proofs];
   const others = [...figures, ...proofs];
   return blocks.length === 0 && others.length > 0 ? others : [{ title, blocks }, ...others];
 }
@@ -26,7 +29,7 @@ export function storySlides(story: HTMLElement, linkLabel: string): readonly Sli
   return figureSlides(story, heading?.textContent ?? '').map((slide, at) => ({
     ...slide,
     link,
-    blocks: at === 0 && text !== '' ? [{ text }, ...slide.blocks] : slide.blocks,
+    blocks: at === 0 && text !== '' ? [plain(text), ...slide.blocks] : slide.blocks,
   }));
 }
 
@@ -40,7 +43,7 @@ function figureSlides(section: HTMLElement, title: string): readonly Slide[] {
       .filter((caption) => caption !== '');
     return {
       title,
-      blocks: captions.map((text) => ({ text })),
+      blocks: captions.map(plain),
       picture: image === null ? undefined : { address: image.src, description: image.alt || captions.join(' ') },
       link: anchor === null ? undefined : linkOf(anchor),
     };
@@ -64,26 +67,39 @@ function blocksIn(section: HTMLElement, omitted: string): readonly Block[] {
 }
 
 function blocksOf(block: HTMLElement): readonly Block[] {
-  if (block instanceof HTMLTableElement) return [...(block.caption === null ? [] : [paragraphOf(block.caption)]), tableOf(block)];
-  if (block instanceof HTMLPreElement) return block.textContent.split('\n').map((text) => ({ text }));
-  const paragraph = paragraphOf(block);
-  if (paragraph.text === '') return [];
+  if (block instanceof HTMLTableElement) return [tableOf(block)];
+  const item = block.closest('li');
   // The lines of a proof contain their numbers.
-  if (!(block instanceof HTMLLIElement) || block.closest(PROOF) !== null) return [paragraph];
-  const marker = block.parentElement instanceof HTMLOListElement ? `${block.value}.` : block.dataset.sign;
-  return [marker === undefined ? { ...paragraph, level: depthOf(block) } : { ...paragraph, text: `${marker} ${paragraph.text}` }];
+  const place =
+    item === null || block.closest(PROOF) !== null ? undefined : { level: depthOf(item), marker: item === block ? markerOf(item) : '' };
+  if (block instanceof HTMLPreElement) return block.textContent.split('\n').map((text) => ({ ...plain(text), ...place }));
+  const paragraph = paragraphOf(block);
+  return textOf(paragraph) === '' && item !== block ? [] : [{ ...paragraph, ...place }];
+}
+
+function markerOf(item: HTMLLIElement): Paragraph['marker'] {
+  return item.parentElement instanceof HTMLOListElement ? item.value : item.dataset.sign;
 }
 
 /** A typed table can have rows of different lengths. */
 function tableOf(table: HTMLTableElement): Table {
   const rows = [...table.rows].map(({ cells }) => [...cells].map(paragraphOf));
   const length = Math.max(...rows.map((cells) => cells.length));
-  return { rows: rows.map((cells) => Array.from({ length }, (_cell, at) => cells[at] ?? { text: '' })) };
+  const caption = table.caption === null ? undefined : paragraphOf(table.caption);
+  return { caption, rows: rows.map((cells) => Array.from({ length }, (_cell, at) => cells[at] ?? plain(''))) };
 }
 
 function paragraphOf(element: HTMLElement): Paragraph {
-  const anchors = [...element.querySelectorAll('a')].filter((anchor) => anchor.closest('p, li, th, td') === element);
-  return { text: textWithout(element, BLOCKS), links: anchors.map(linkOf) };
+  const runsIn = (node: Node, address?: string): readonly Run[] => {
+    if (node instanceof Text) return [{ text: node.data.replace(/\s+/g, ' '), address }];
+    if (node !== element && node instanceof Element && node.matches(BLOCKS)) return [];
+    return [...node.childNodes].flatMap((child) => runsIn(child, node instanceof HTMLAnchorElement ? node.href : address));
+  };
+  const runs = runsIn(element).map((run, at, { length }) => {
+    const text = at === 0 ? run.text.trimStart() : run.text;
+    return { ...run, text: at === length - 1 ? text.trimEnd() : text };
+  });
+  return { runs: runs.filter(({ text }) => text !== '') };
 }
 
 function linkOf(anchor: HTMLAnchorElement): Link {

@@ -1,24 +1,20 @@
-/** Writes slides as a PowerPoint file. This is the only module that uses pptxgenjs, which is poorly kept, and it repairs that library's output. */
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+/** Writes slides as a PowerPoint file. This is the only module that uses pptxgenjs, whose output `repair-pptx.ts` corrects. */
+import { unzipSync, zipSync } from 'fflate';
 import Presentation from 'pptxgenjs';
-import {
-  type Box,
-  type FittedSlide,
-  fitSlide,
-  gridOf,
-  heightOf,
-  LAYOUTS,
-  LINK_BOX,
-  type Link,
-  PARAGRAPH_SPACE,
-  type Paragraph,
-  type Slide,
-  type Table,
-  TITLE_BOX,
-} from './slide.ts';
+import { type FittedSlide, fitSlide } from './fit-slide.ts';
+import type { FittedTable } from './fit-table.ts';
+import { DEEPEST_LEVEL, PARAGRAPH_SPACE } from './fit-text.ts';
+import { repaired } from './repair-pptx.ts';
+import { type Box, LAYOUTS, type Layout, LINK_BOX, type Paragraph, type Run, type Slide } from './slide.ts';
 
 /** PowerPoint does not follow a longer address, and is reported to call the file damaged. */
 const LONGEST_LINK = 2_000;
+/** Every system has this font or one with the same widths, so the estimates of the text's size hold. */
+const FONT = 'Arial';
+/** The highest number that the schema allows a list to begin with. */
+const HIGHEST_NUMBER = 32_767;
+/** Points. The library ignores 0, and a paragraph would then inherit the master's space before it. */
+const NO_SPACE = 0.01;
 const TABLE_COLOURS = { line: 'BFBFBF', header: 'F2F2F2' };
 
 export interface Png {
@@ -42,22 +38,24 @@ interface WriteOptions {
 /** XML cannot hold control characters or lone surrogates. */
 const xmlText = (text: string): string => text.toWellFormed().replace(/[^\P{Cc}\n\t]|[\ufffe\uffff]/gu, ' ');
 
-const isTooLong = ({ address }: Link): boolean => address.length > LONGEST_LINK;
+const isTooLong = ({ address = '' }: Pick<Run, 'address'>): boolean => address.length > LONGEST_LINK;
+
+const hasLongLink = (paragraphs: readonly Paragraph[]): boolean => paragraphs.some(({ runs }) => runs.some(isTooLong));
 
 /** Returns true if the slide has a link that the file cannot include. */
 export function lacksLink({ link, blocks }: Slide): boolean {
-  const paragraphs = blocks.flatMap((block) => ('rows' in block ? block.rows.flat() : block));
-  return [link ?? [], ...paragraphs.map(({ links = [] }) => links)].flat().some(isTooLong);
+  return isTooLong(link ?? {}) || hasLongLink(blocks.flatMap((block) => ('rows' in block ? block.rows.flat() : block)));
 }
 
 export async function writePptx(slides: readonly Slide[], options: WriteOptions): Promise<Uint8Array<ArrayBuffer>> {
   const { title, toPng, onProgress, signal } = options;
   const deck = Object.assign(new Presentation(), { layout: 'LAYOUT_WIDE', title: xmlText(title), author: '', company: '', subject: '' });
+  deck.theme = { headFontFace: FONT, bodyFontFace: FONT };
   const placeholder = (type: 'title' | 'body', box: Box) => ({
     placeholder: { options: { name: type, type, ...box, align: 'left' as const, valign: 'top' as const }, text: '' },
   });
-  for (const [name, { body }] of Object.entries(LAYOUTS)) {
-    deck.defineSlideMaster({ title: name, objects: [placeholder('title', TITLE_BOX), placeholder('body', body)] });
+  for (const [name, boxes] of Object.entries(LAYOUTS)) {
+    deck.defineSlideMaster({ title: name, objects: [placeholder('title', boxes.title), placeholder('body', boxes.body)] });
   }
   const fitted = slides.flatMap(fitSlide);
   let png: Png | undefined;
@@ -70,93 +68,71 @@ export async function writePptx(slides: readonly Slide[], options: WriteOptions)
   }
   const written = await deck.write({ outputType: 'uint8array' });
   signal.throwIfAborted();
-  return repaired(written as Uint8Array);
+  const parts = Object.entries(repaired(unzipSync(written as Uint8Array), options.language, 'Title'));
+  // Some programs expect the content types first. A PNG is compressed already.
+  const entries = parts
+    .sort(([a], [b]) => Number(b.startsWith('[')) - Number(a.startsWith('[')))
+    .map(([name, bytes]) => [name, [bytes, { level: name.endsWith('.png') ? 0 : 6 }]]);
+  return zipSync(Object.fromEntries(entries)) as Uint8Array<ArrayBuffer>;
 }
 
 function fill(page: Presentation.Slide, slide: FittedSlide, png: Png | undefined, { language: lang, linkTooLong }: WriteOptions): void {
-  const { title, titleSize, picture, link, notes } = slide;
+  const { title, titleSize, body, bodySize, table, contents, picture, link, notes } = slide;
+  const layout: Layout = LAYOUTS[slide.layout];
+  const textOf = (paragraphs: readonly Paragraph[], fontSize: number): Presentation.TextProps[] =>
+    paragraphs.flatMap((paragraph) => runsOf(paragraph, { fontSize, paraSpaceBefore: NO_SPACE, paraSpaceAfter: PARAGRAPH_SPACE, lang }));
   page.addText(xmlText(title), { placeholder: 'title', fontSize: titleSize, bold: true, lang });
-  addBody(page, slide, lang);
-  const layout = LAYOUTS[slide.layout];
-  if (png !== undefined && 'picture' in layout) {
+  // An empty placeholder would show its prompt in an editor.
+  page.addText(body.length > 0 ? textOf(body, bodySize) : ' ', { placeholder: 'body' });
+  if (table !== undefined && layout.table !== undefined) addTable(page, table, layout.table, lang);
+  if (contents !== undefined && layout.contents !== undefined) {
+    const { x, w } = layout.contents;
+    const width = w / contents.columns.length;
+    for (const [at, column] of contents.columns.entries())
+      page.addText(textOf(column, contents.size), { ...layout.contents, x: x + at * width, w: width, valign: 'top' });
+  }
+  if (png !== undefined && layout.picture !== undefined) {
     const { x, y, w, h } = layout.picture;
     const scale = Math.min(w / png.width, h / png.height);
     const altText = xmlText(picture?.description ?? '').replace(/\s+/g, ' ');
     page.addImage({ data: png.data, x: x + (w - scale * png.width) / 2, y, w: scale * png.width, h: scale * png.height, altText });
   }
-  const links = link === undefined || isTooLong(link) ? [] : [link];
-  const footer = [...links.map(({ label }) => label), ...(lacksLink(slide) ? [linkTooLong] : [])].join('  ');
-  if (footer !== '') page.addText(runsOf({ text: footer, links }, { lang }), { ...LINK_BOX, fontSize: 14 });
+  const linkRuns = link === undefined || isTooLong(link) ? [] : [{ text: link.label, address: link.address }];
+  const isLinkLost = isTooLong(link ?? {}) || hasLongLink([...body, ...(table?.rows.flat() ?? [])]);
+  const runs = [...linkRuns, ...(isLinkLost ? [{ text: `${linkRuns.length > 0 ? '  ' : ''}${linkTooLong}` }] : [])];
+  if (runs.length > 0) page.addText(runsOf({ runs }, { lang }), { ...LINK_BOX, fontSize: 14 });
   if (notes) page.addNotes(xmlText(notes));
 }
 
-/** The text up to the first table goes into the placeholder. Each table, and the text after it, gets a box of its own. */
-function addBody(page: Presentation.Slide, { blocks, layout, bodySize: fontSize }: FittedSlide, lang: string): void {
-  const { x, y: top, w } = LAYOUTS[layout].body;
-  const boxOf = (from: number, to: number): Box => {
-    const [above, own] = [blocks.slice(0, from), blocks.slice(from, to)];
-    return { x, y: top + heightOf(above, w, fontSize), w, h: heightOf(own, w, fontSize) };
-  };
-  const textOf = (from: number, to: number): Presentation.TextProps[] =>
-    blocks.slice(from, to).flatMap((block) => ('rows' in block ? [] : runsOf(block, { fontSize, paraSpaceAfter: PARAGRAPH_SPACE, lang })));
-  const tables = blocks.flatMap((block, at) => ('rows' in block ? { table: block, at } : []));
-  const opening = textOf(0, tables[0]?.at ?? blocks.length);
-  page.addText(opening.length > 0 ? opening : ' ', { placeholder: 'body' });
-  for (const [position, { table, at }] of tables.entries()) {
-    addTable(page, table, boxOf(at, at + 1), { fontSize, lang });
-    const end = tables[position + 1]?.at ?? blocks.length;
-    if (end > at + 1) page.addText(textOf(at + 1, end), { ...boxOf(at + 1, end), valign: 'top' });
-  }
-}
-
-function addTable(page: Presentation.Slide, table: Table, { x, y, w }: Box, style: { fontSize: number; lang: string }): void {
-  const { widths, heights } = gridOf(table, w, style.fontSize);
-  const rows = table.rows.map((cells, row) =>
-    cells.map((cell) => ({
-      text: runsOf(cell, { ...style, bold: row === 0 }),
-      options: row === 0 ? { ...style, fill: { color: TABLE_COLOURS.header } } : { ...style },
+function addTable(page: Presentation.Slide, { rows, size, widths, heights }: FittedTable, { x, y, w }: Box, lang: string): void {
+  const style = { fontSize: size, lang };
+  const cells = rows.map((row, at) =>
+    row.map((cell) => ({
+      text: runsOf(cell, { ...style, bold: at === 0 }),
+      options: at === 0 ? { ...style, fill: { color: TABLE_COLOURS.header } } : { ...style },
     })),
   );
-  page.addTable(rows, { x, y, w, colW: widths, rowH: heights, valign: 'middle', border: { pt: 1, color: TABLE_COLOURS.line } });
+  page.addTable(cells, { x, y, w, colW: [...widths], rowH: [...heights], valign: 'middle', border: { pt: 1, color: TABLE_COLOURS.line } });
 }
 
-/** Splits a paragraph at its links. The library begins a new paragraph at each run that has a bullet, and after each that ends a line. */
-function runsOf({ text, level, links = [] }: Paragraph, style: Presentation.TextPropsOptions): Presentation.TextProps[] {
-  const pieces: { readonly text: string; readonly url?: string }[] = [];
-  let rest = text;
-  for (const link of links) {
-    const at = rest.indexOf(link.label);
-    if (at < 0 || isTooLong(link)) continue;
-    pieces.push({ text: rest.slice(0, at) }, { text: link.label, url: link.address });
-    rest = rest.slice(at + link.label.length);
-  }
-  const all = [...pieces, { text: rest }].filter((piece) => piece.text !== '' || text === '');
-  return all.map((piece, at) => ({
-    text: xmlText(piece.text),
+/** Each item states its own number, so that a list that continues on another slide keeps its numbers. */
+function bulletOf(marker: Paragraph['marker']): NonNullable<Presentation.TextPropsOptions['bullet']> {
+  if (typeof marker === 'number') return { type: 'number', numberStartAt: marker };
+  // The library indents only a paragraph that has a bullet, so a further paragraph of an item gets a space as its bullet.
+  return marker === undefined ? true : { characterCode: (marker || '\u00a0').charCodeAt(0).toString(16).padStart(4, '0') };
+}
+
+/** The library begins a new paragraph after each run that ends a line. */
+function runsOf({ runs, level, marker }: Paragraph, style: Presentation.TextPropsOptions): Presentation.TextProps[] {
+  const isTypedOut = typeof marker === 'number' && !(marker >= 1 && marker <= HIGHEST_NUMBER);
+  const all: readonly Run[] = isTypedOut ? [{ text: `${marker}. ` }, ...runs] : runs.length > 0 ? runs : [{ text: '' }];
+  return all.map((run, at) => ({
+    text: xmlText(run.text),
     options: {
       ...style,
       breakLine: at === all.length - 1,
-      ...(at === 0 && level !== undefined && { bullet: true, indentLevel: level }),
-      ...('url' in piece && { hyperlink: { url: piece.url } }),
+      ...(at === 0 && level !== undefined && { bullet: bulletOf(isTypedOut ? '' : marker), indentLevel: Math.min(level, DEEPEST_LEVEL) }),
+      ...(run.address !== undefined && !isTooLong(run) && { hyperlink: { url: run.address.toWellFormed() } }),
     },
   }));
-}
-
-/** The library declares one slide master for each slide, but writes only the first. PowerPoint is reported to refuse such a file. */
-function repaired(written: Uint8Array): Uint8Array<ArrayBuffer> {
-  const parts = Object.fromEntries(Object.entries(unzipSync(written)).filter(([name]) => !name.endsWith('/')));
-  const { '[Content_Types].xml': declared = new Uint8Array(), ...others } = parts;
-  const types = strFromU8(declared).replace(/<Override PartName="\/([^"]+)"[^>]*>/g, (entry, name: string) => (name in parts ? entry : ''));
-  const entries = Object.entries(others).map(([name, bytes]) => {
-    const content = /^ppt\/slides\/slide\d+\.xml$/.test(name) ? strToU8(repairedSlide(strFromU8(bytes))) : bytes;
-    // A PNG is compressed already.
-    return [name, [content, { level: name.endsWith('.png') ? 0 : 6 }]];
-  });
-  return zipSync({ '[Content_Types].xml': strToU8(types), ...Object.fromEntries(entries) }) as Uint8Array<ArrayBuffer>;
-}
-
-/** The library repeats a paragraph's properties before each of its runs, and can give a table the id of another shape. Both are invalid. */
-function repairedSlide(xml: string): string {
-  let id = 0;
-  return xml.replace(/(?<=<\/a:r>)<a:pPr[^>]*(?:\/>|(?<!\/)>.*?<\/a:pPr>)/g, '').replace(/(?<=<p:cNvPr id=")\d+/g, () => `${++id}`);
 }

@@ -1,0 +1,105 @@
+/** Chooses the layout and the type sizes of a slide, and continues on further slides what does not fit. */
+import { type FittedTable, fitTable } from './fit-table.ts';
+import { fits, halvesOf, pagesOf } from './fit-text.ts';
+import { type Block, type Box, LAYOUTS, type Paragraph, plain, type Slide, type Table, textOf } from './slide.ts';
+
+/** Type sizes in points, the preferred one first. */
+const TITLE_SIZES = [28, 24, 20, 16, 12];
+const LECTURE_TITLE_SIZES = [40, 32, ...TITLE_SIZES];
+const BODY_SIZES = [20, 18, 16];
+const CONTENTS_SIZES = [18, 16, 14, 12];
+const SMALLEST_BODY = Math.min(...BODY_SIZES);
+
+export interface FittedSlide extends Pick<Slide, 'title' | 'picture' | 'link' | 'notes'> {
+  readonly layout: keyof typeof LAYOUTS;
+  readonly titleSize: number;
+  readonly body: readonly Paragraph[];
+  readonly bodySize: number;
+  readonly table?: FittedTable;
+  readonly contents?: { readonly columns: readonly (readonly Paragraph[])[]; readonly size: number };
+}
+
+type Page = Omit<FittedSlide, 'title' | 'titleSize' | 'link' | 'notes'>;
+
+const isTable = (block: Block): block is Table => 'rows' in block;
+
+const sizeFor = (paragraphs: readonly Paragraph[], box: Box): number | undefined => BODY_SIZES.find((size) => fits(paragraphs, box, size));
+
+export function fitSlide(slide: Slide): readonly FittedSlide[] {
+  const { title, link, notes } = slide;
+  const pages = slide.contents === undefined ? pagesFor(slide) : titlePages(slide, slide.contents);
+  return pages.map((page, at) => {
+    const sizes = page.layout === 'Title' ? LECTURE_TITLE_SIZES : TITLE_SIZES;
+    const titleSize = sizes.find((size) => fits([plain(title)], LAYOUTS[page.layout].title, size)) ?? Math.min(...sizes);
+    return { ...page, title, titleSize, link, ...(at === 0 && notes && { notes }) };
+  });
+}
+
+/** The text and the list of parts each follow on slides of their own if they do not fit under the title. */
+function titlePages(slide: Slide, titles: readonly string[]): readonly Page[] {
+  const { body: bodyBox, contents: box } = LAYOUTS.Title;
+  const paragraphs = slide.blocks.filter((block): block is Paragraph => !isTable(block));
+  const bodySize = paragraphs.length === slide.blocks.length && slide.picture === undefined ? sizeFor(paragraphs, bodyBox) : undefined;
+  const lines = titles.map(plain);
+  const columnsOf = (count: number): readonly (readonly Paragraph[])[] =>
+    pagesOf(lines, ({ length }) => length <= Math.ceil(lines.length / count));
+  const contents = CONTENTS_SIZES.flatMap((size) => [1, 2, 3].map((count) => ({ size, columns: columnsOf(count) }))).find(
+    ({ size, columns }) => columns.every((column) => fits(column, { w: box.w / columns.length, h: box.h }, size)),
+  );
+  return [
+    { layout: 'Title', body: bodySize === undefined ? [] : paragraphs, bodySize: bodySize ?? SMALLEST_BODY, ...(contents && { contents }) },
+    ...(bodySize === undefined ? pagesFor(slide) : []),
+    ...(contents === undefined ? textPages(lines, undefined) : []),
+  ];
+}
+
+/** A table without a caption takes a short text before it as one. A caption that is too long becomes text. */
+function withCaptions(blocks: readonly Block[], hasPicture: boolean): readonly (Table | Paragraph[])[] {
+  const groups: (Table | Paragraph[])[] = [];
+  const isShort = (paragraph: Paragraph): boolean => sizeFor([paragraph], LAYOUTS.Table.body) !== undefined;
+  const add = (paragraph: Paragraph): void => {
+    const last = groups.at(-1);
+    if (Array.isArray(last)) last.push(paragraph);
+    else groups.push([paragraph]);
+  };
+  for (const block of blocks) {
+    if (!isTable(block)) add(block);
+    else if (block.caption !== undefined && isShort(block.caption)) groups.push(block);
+    else {
+      if (block.caption !== undefined) add(block.caption);
+      const last = groups.at(-1);
+      const [only, ...others] = Array.isArray(last) && !(hasPicture && groups.length === 1) ? last : [];
+      const caption = only !== undefined && others.length === 0 && isShort(only) ? only : undefined;
+      if (caption !== undefined) groups.pop();
+      groups.push({ ...block, caption });
+    }
+  }
+  return groups;
+}
+
+/** Each table has slides of its own, and the picture goes with the first text. */
+function pagesFor({ blocks, picture }: Slide): readonly Page[] {
+  const groups = withCaptions(blocks, picture !== undefined);
+  const firstText = groups.findIndex((group) => Array.isArray(group));
+  const pages = groups.flatMap((group, at): readonly Page[] => {
+    if (Array.isArray(group)) return textPages(group, at === firstText ? picture : undefined);
+    const body = group.caption === undefined ? [] : [group.caption];
+    const bodySize = sizeFor(body, LAYOUTS.Table.body) ?? SMALLEST_BODY;
+    return fitTable(group, LAYOUTS.Table.table).map((table) => ({ layout: 'Table', body, bodySize, table }));
+  });
+  return pages.length === 0 || (picture !== undefined && firstText < 0) ? [...textPages([], picture), ...pages] : pages;
+}
+
+function textPages(paragraphs: readonly Paragraph[], picture: Slide['picture']): readonly Page[] {
+  const layouts: readonly Page['layout'][] =
+    picture === undefined ? ['Text'] : picture.isSchematic ? ['Text and schematic'] : ['Scene', 'Scene with more text', 'Text and picture'];
+  for (const layout of layouts) {
+    const bodySize = sizeFor(paragraphs, LAYOUTS[layout].body);
+    if (bodySize !== undefined) return [{ layout, body: paragraphs, bodySize, picture }];
+  }
+  const layout = layouts.at(-1) ?? 'Text';
+  const isWithinPage = (page: readonly Paragraph[]): boolean => fits(page, LAYOUTS[layout].body, SMALLEST_BODY);
+  const split = (paragraph: Paragraph): readonly Paragraph[] =>
+    isWithinPage([paragraph]) || textOf(paragraph).length < 3 ? [paragraph] : halvesOf(paragraph).flatMap(split);
+  return pagesOf(paragraphs.flatMap(split), isWithinPage).map((body) => ({ layout, body, bodySize: SMALLEST_BODY, picture }));
+}
