@@ -2,6 +2,7 @@
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { builtInNamed } from '../../src/features/experiments/core/built-in.ts';
+import { RECORDED_TRIALS } from '../../src/features/experiments/core/recorded-trials.ts';
 import { CARD_PLOTS } from '../../src/features/experiments/view/card-plots.ts';
 import { EXAMPLE_INCIDENTS } from '../../src/features/server-logs/examples/names.ts';
 import { TIMELINES } from '../../src/features/server-logs/examples/timelines.ts';
@@ -9,6 +10,7 @@ import { exampleLogs } from '../../src/features/server-logs/ui/example-logs.ts';
 import { SCENARIO_MOMENTS } from '../../src/ui/app/header/scenario-moments.ts';
 import { cardPlot } from './card-plots.ts';
 import { cardTimeline, incidentArchive } from './incidents.ts';
+import { lectureTrials } from './lecture-trials.ts';
 import { KEY_SCENES, keyMoment } from './scenario-moments.ts';
 
 const textsIn = (archive) => Object.entries(unzipSync(archive)).map(([name, bytes]) => [name, new TextDecoder().decode(bytes)]);
@@ -22,6 +24,12 @@ test.each(EXAMPLE_INCIDENTS)('the example %s has the recorded logs, and its card
 test('the plot on a card is that of the experiment’s runs', () => {
   expect(CARD_PLOTS['pre-vote']).toEqual(cardPlot(builtInNamed('pre-vote')));
 });
+
+test('the recorded trials are those that the built-in lectures’ experiments give today', () => {
+  const trials = lectureTrials();
+  expect(trials).not.toEqual([]);
+  expect(Object.entries(RECORDED_TRIALS)).toEqual(trials);
+}, 120_000);
 
 test('the card of each scenario about elections shows its key scene, and no two look alike', () => {
   const moments = Object.keys(KEY_SCENES).map(keyMoment);
