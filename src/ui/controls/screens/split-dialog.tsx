@@ -75,14 +75,24 @@ interface ListDialogProps extends Omit<SplitDialogProps<string>, 'current' | 'on
   readonly field: ComponentProps<'input'>;
   readonly query: string;
   readonly onQuery: (query: string) => void;
+  /** False while the list cannot be searched yet. The field then keeps what is typed, and an Enter, until it can. */
+  readonly isReady?: boolean;
+}
+
+/** What was typed before the list could be searched. */
+interface EarlyQuery {
+  readonly text: string;
+  readonly isSubmitted: boolean;
 }
 
 /** A searchable list of cards. Each item of the outline leads to the child whose `data-group` is its id. */
-export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialogProps): ReactNode {
+export function ListDialog({ field, query, onQuery, isReady = true, tools, ...rest }: ListDialogProps): ReactNode {
   const list = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
   const [current, setCurrent] = useState(rest.outline[0]?.items[0]?.id);
+  const [early, setEarly] = useState<EarlyQuery>();
   const isSearching = query.trim() !== '';
+  const firstCard = () => list.current?.querySelector<HTMLElement>('li button');
   useLayoutEffect(() => {
     // The dialog has focused its search field. On a phone, that would raise the keyboard over the list.
     if (!matchMedia('(pointer: fine)').matches) input.current?.closest('header')?.querySelector<HTMLElement>(':scope > button')?.focus();
@@ -91,6 +101,7 @@ export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialog
     if (pane && pane.scrollHeight > pane.clientHeight) pane.querySelector('[data-current="true"]')?.scrollIntoView({ block: 'center' });
   }, []);
   const goTo = (id: string): void => {
+    setEarly(undefined);
     flushSync(() => onQuery(''));
     const group = list.current?.querySelector(`[data-group="${id}"]`);
     group?.scrollIntoView({ block: 'start' });
@@ -100,13 +111,22 @@ export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialog
     setCurrent(id);
   };
   const search = (typed: string): void => {
+    if (!isReady) return setEarly({ text: typed, isSubmitted: false });
+    setEarly(undefined);
     onQuery(typed);
     list.current?.scrollTo(0, 0);
   };
+  useEffect(() => {
+    if (!isReady || early === undefined) return;
+    // The list must show the results before the first one can be chosen.
+    if (query !== early.text) return onQuery(early.text);
+    setEarly(undefined);
+    if (early.isSubmitted && isSearching) firstCard()?.click();
+  });
   const press = (event: KeyboardEvent): void => {
-    const first = list.current?.querySelector<HTMLElement>('li button');
-    if (event.key === 'Enter' && isSearching) first?.click();
-    else if (event.key === 'ArrowDown') first?.focus();
+    if (event.key === 'Enter' && early !== undefined) setEarly({ ...early, isSubmitted: true });
+    else if (event.key === 'Enter' && isSearching) firstCard()?.click();
+    else if (event.key === 'ArrowDown') firstCard()?.focus();
     else return;
     event.preventDefault();
   };
@@ -122,7 +142,7 @@ export function ListDialog({ field, query, onQuery, tools, ...rest }: ListDialog
           <input
             ref={input}
             autoComplete="off"
-            value={query}
+            value={early?.text ?? query}
             onChange={({ target }) => search(target.value)}
             onKeyDown={press}
             {...field}
