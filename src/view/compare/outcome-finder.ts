@@ -1,5 +1,6 @@
 /** Finds the first position at which two runs have both reached an outcome, so that their summaries cover the same time. */
-import { type Alignment, type FrameNumber, otherSide, type Pair, SIDES, type Side } from '#sim';
+import { type Alignment, type FrameNumber, otherSide, type Pair, paceOf, SIDES, type Side } from '#sim';
+import { hasFlowingWrites } from '../narrator/range/outcome.ts';
 import { isFinalOutcome } from '../narrator/range/outcome-at.ts';
 import type { NarratedRun } from '../step/run.ts';
 
@@ -12,6 +13,9 @@ interface SearchedRun {
   readonly hasEnded: () => boolean;
 }
 
+/** Steady writes must flow for this many election timeouts before a lower rate stands out from chance. */
+const TIMEOUTS_TO_JUDGE = 10;
+
 /** Returns a function that gives the frames, or else the run that must grow first. Each call reads only the new frames. */
 export function outcomeFinder(runs: Pair<SearchedRun>, alignment: Alignment): () => Pair<FrameNumber> | Side {
   const next: [FrameNumber, FrameNumber] = [0, 0];
@@ -19,7 +23,7 @@ export function outcomeFinder(runs: Pair<SearchedRun>, alignment: Alignment): ()
     const { run, earliest, hasEnded } = runs[side];
     const head = alignment.runs[side].head();
     for (next[side] = Math.max(next[side], earliest()); next[side] <= head; next[side] += 1) {
-      if (isOutcome(run, next[side])) return next[side];
+      if (isOutcome(run, next[side]) && !needsMoreWrites(run, earliest(), next[side])) return next[side];
     }
     return hasEnded() ? head : undefined;
   };
@@ -40,4 +44,9 @@ function isOutcome(run: NarratedRun, number: FrameNumber): boolean {
   if (frame.manual !== undefined) return frame.manual !== 'busy';
   const isFirstViolation = frame.violations.length > 0 && run.frame(number - 1).violations.length === 0;
   return !isFirstViolation && isFinalOutcome(run, frame);
+}
+
+function needsMoreWrites(run: NarratedRun, since: FrameNumber, step: FrameNumber): boolean {
+  const [start, now] = [run.frame(since), run.frame(step)];
+  return hasFlowingWrites(now) && now.time - start.time < TIMEOUTS_TO_JUDGE * paceOf(run.setup()).election;
 }

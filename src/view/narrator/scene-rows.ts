@@ -9,7 +9,7 @@ import type { Outcome } from './range/outcome.ts';
 import { sceneOutcome } from './range/scene-outcome.ts';
 import { subjectOf } from './subject.ts';
 import { newsOf } from './tell.ts';
-import { type SceneText, sceneText } from './words/outcome-text.ts';
+import { keyStepText, type SceneText, sceneText } from './words/outcome-text.ts';
 
 const MOST_COMMANDS = 12;
 
@@ -19,7 +19,7 @@ export interface SceneRow {
   /** Undefined until the last scene has settled. */
   readonly step: FrameNumber | undefined;
   readonly commands: string;
-  /** Undefined if the user has not reached the scene, or if its kind of cluster has no outcomes. */
+  /** Undefined if the user has not reached the scene, or if its kind of cluster has nothing to say about it. */
   readonly result: SceneText | undefined;
   readonly points: readonly Point[];
 }
@@ -44,9 +44,12 @@ export function sceneRows(
     const span = spanOf(run, scene, reached);
     const previous = span.onlyCommits && spans.at(-1)?.onlyCommits ? spans.pop() : undefined;
     if (previous?.outcome === undefined || span.outcome === undefined) spans.push(span);
-    else spans.push({ ...span, scenes: [...previous.scenes, scene], outcome: { ...span.outcome, from: previous.outcome.from } });
+    else {
+      const { from, previousStep } = previous.outcome;
+      spans.push({ ...span, scenes: [...previous.scenes, scene], outcome: { ...span.outcome, from, previousStep } });
+    }
   }
-  return spans.map((span) => rowOf(run, span, text));
+  return spans.map((span) => rowOf(run, span, reached, text));
 }
 
 function spanOf(run: NarratedRun, scene: CommandScene, reached: FrameNumber): Span {
@@ -62,15 +65,17 @@ function onlyCommits(run: NarratedRun, { commands }: CommandScene, outcome: Outc
   return onlyWrites && groups.every(({ status }) => status === 'done') && (winner ?? deposed ?? summary.violations[0]) === undefined;
 }
 
-function rowOf(run: NarratedRun, { scenes, step, outcome }: Span, text: Catalogue): SceneRow {
+function rowOf(run: NarratedRun, { scenes, step, outcome }: Span, reached: FrameNumber, text: Catalogue): SceneRow {
+  const first = scenes[0] as CommandScene;
+  const isOfEtcd = run.setup().etcd && step !== undefined && step <= reached;
   const commands = scenes.flatMap((scene) => scene.commands);
   const { nodes = [], entries = [] } = (outcome && subjectOf(run, outcome).subject) ?? {};
   return {
-    first: scenes[0] as CommandScene,
+    first,
     last: scenes.at(-1) as CommandScene,
     step,
     commands: commandsText(run, commands, text, scenes.length === 1 ? MOST_COMMANDS : undefined),
-    result: outcome && sceneText(run, outcome, text),
+    result: isOfEtcd ? keyStepText(run, first.start - 1, step, text) : outcome && sceneText(run, outcome, text),
     points: [...nodes, ...entries.map(({ node, index }) => ({ entry: index, at: node }))],
   };
 }

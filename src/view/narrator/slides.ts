@@ -2,7 +2,7 @@
  * Chooses the slides that precede the outcome of a row of scenes: its set-up, and its first consequence.
  * Invariant: the steps of a row's slides ascend strictly, from its first command to its outcome.
  */
-import type { EventKind, Frame, FrameNumber } from '#sim';
+import { type EventKind, type Frame, type FrameNumber, nodeOf } from '#sim';
 import type { NarratedRun } from '../step/run.ts';
 import { stepAt } from '../step/step.ts';
 import { hasOutcomes } from '../summary/summary.ts';
@@ -52,7 +52,7 @@ export function rowStory(run: NarratedRun, row: SceneRow, head: FrameNumber): Ro
   const decided = firstTurn === undefined ? end : (events?.at(firstTurn)?.decision ?? firstTurn);
   const given = row.first.commands.filter(({ frame }, at) => at === 0 || frame <= decided);
   const last = afterBoots(run, (given.at(-1) as GivenCommand).frame);
-  const news = row.result && newsOf(run, sceneOutcome(run, row.last, end));
+  const news = events && row.result && newsOf(run, sceneOutcome(run, row.last, end));
   const termAt = (step: FrameNumber): number => Math.max(...run.frame(step).nodes.map(({ term }) => term));
   const isRepeated = termAt(end) - termAt(row.first.start - 1) >= 2 || stepsOf(['pre-candidate'], last).length >= 4;
   // The last win is the outcome's own news, and so is a step-down in its term.
@@ -82,5 +82,9 @@ export function consequenceText(
   const result = row.first === row.last ? undefined : sceneRows(run, [row.first], step, text)[0]?.result;
   if (result !== undefined) return { name: result.headline, note: result.reason ?? '' };
   const { headline, reason } = stepAt({ ...run, narrator: undefined, ownCommands: undefined, scenes: [] }, step).sentences(text);
-  return { name: headline.text, note: reason?.text ?? '' };
+  // The step's own reason is about whatever else the message has made the former leader do.
+  const { node = 0, kind, decision = step } = run.keyEvents().at(step) ?? {};
+  const [before = 0, after = 0] = [decision - 1, step].map((at) => nodeOf(run.frame(at).nodes, node)?.term);
+  const isDeposed = kind === 'step-down' && after > before;
+  return { name: headline.text, note: isDeposed ? text.story.rule.newerTerm : (reason?.text ?? '') };
 }

@@ -7,12 +7,13 @@ import { findingsOf } from './tell.ts';
 
 export function subjectOf(run: NarratedRun, outcome: Outcome): Pick<ToldOutcome, 'subject' | 'lostWrites'> {
   const { findings, policy, range } = findingsOf(run, outcome);
-  const { headline, further, change } = chooseHeadline(findings, policy);
+  const { headline, further } = chooseHeadline(findings, policy);
   const { state, scene } = range;
   const told = [...headline, ...further].flatMap(({ about }) => about ?? []);
   const lostWrites = scene === undefined && state === undefined ? [] : told.flatMap((about) => about.lostWrites ?? []);
   // An outcome without commands is about the state in which the run has settled, unless its headline is a change.
-  const named = scene === undefined && change === undefined ? [] : headline.flatMap(({ about }) => about ?? []);
+  const isChange = headline.some(({ role }) => role === undefined);
+  const named = scene === undefined && !isChange ? [] : headline.flatMap(({ about }) => about ?? []);
   const nodes = named.find((about) => about.nodes?.length)?.nodes;
   if (nodes !== undefined) {
     const entries = named.find((about) => about.entries !== undefined)?.entries ?? [];

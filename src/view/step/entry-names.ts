@@ -1,5 +1,5 @@
 /** Names entries by what they hold. An index alone is ambiguous, because two logs can have different entries there. */
-import { decodeRequest } from '#node';
+import { type ClientOp, decodeRequest } from '#node';
 import type { Entry, Index } from '#raft';
 import { entryAt, type Frame, type NodeView } from '#sim';
 import { commandName } from '../log/cell-text.ts';
@@ -11,13 +11,22 @@ const MOST_NAMED = 8;
 
 /** Returns a name such as `x=7` if the entry holds a client's write. */
 export function writeIn(entry: Entry | undefined, text: Catalogue): string | undefined {
-  const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
-  return op?.type === 'put' || op?.type === 'append' ? commandName(text, op) : undefined;
+  const op = opIn(entry);
+  return isPlainWrite(op) ? commandName(text, op) : undefined;
 }
 
 /** True if `writeIn` can name the entry. */
 export function holdsWrite(entry: Entry | undefined): boolean {
-  return entry?.type === 'EntryNormal' && entry.data !== undefined && decodeRequest(entry.data)?.op.type === 'put';
+  return isPlainWrite(opIn(entry));
+}
+
+/** True for a write that a few letters name, such as `x=7` or `x+=7`. */
+export function isPlainWrite(op: ClientOp | undefined): op is Extract<ClientOp, { readonly type: 'put' | 'append' }> {
+  return op?.type === 'put' || op?.type === 'append';
+}
+
+function opIn(entry: Entry | undefined): ClientOp | undefined {
+  return entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
 }
 
 export function isNoOp(entry: Entry | undefined): boolean {

@@ -6,6 +6,7 @@ import { isVoter } from '../network/reach.ts';
 import {
   type AtNode,
   type Candidacy,
+  countUpTo,
   type Denial,
   knownAt,
   type Leadership,
@@ -106,6 +107,10 @@ export class Elections {
     return this.#leaderships
       .filter(({ frame, end }) => frame <= to && (end === undefined || end.frame > from))
       .map((leadership) => ({ ...leadership, end: this.#endAt(leadership, to) }));
+  }
+
+  latestWinAt(to: FrameNumber): Pick<Leadership, 'term'> | undefined {
+    return this.#leaderships[countUpTo(this.#leaderships, to) - 1];
   }
 
   /** Returns the elections that started after the step `from`, as they stand at `to`. */

@@ -27,7 +27,8 @@ export function proposalRefusalIn(facts: readonly AnyFact[]): RefusalReason | un
 /** Returns why the node has dropped a client's request. Only the paper's algorithm refuses a request because the node is a follower. */
 export function dropReasonOf({ frame, after }: NodeChange): RefusalReason {
   const reported = proposalRefusalIn(frame.facts);
-  if (reported !== undefined || isLeader(after)) return reported ?? 'other';
+  if (reported !== undefined) return reported;
+  if (isLeader(after)) return after.progress.some(({ id }) => id === after.id) ? 'other' : 'not-member';
   const runsProgram = frame.handled !== undefined;
   if (runsProgram) return 'not-leader';
   return after.lead === 0 ? 'no-leader' : 'other';

@@ -5,8 +5,11 @@ import {
   type Answer,
   type AtNode,
   type AtStep,
+  type Attempt,
   knownAt,
+  type ReadWait,
   type Refusal,
+  type Repeat,
   type RequestFate,
   type RequestKind,
 } from './facts.ts';
@@ -29,6 +32,10 @@ export interface RequestRecord extends AtNode {
   /** That client asks again if it gets no response. */
   readonly retries: boolean;
   readonly entries: EntryRecord[];
+  readonly attempts: Attempt[];
+  readonly waits: ReadWait[];
+  readonly repeats: Repeat[];
+  forgotten?: AtNode;
   committed?: AtNode;
   /** The term of the node in `committed`. */
   committedInTerm?: number;
@@ -41,7 +48,8 @@ export interface RequestRecord extends AtNode {
 }
 
 export function fateAt(record: RequestRecord, { number: to, nodes }: Frame): RequestFate {
-  const entries = record.entries.filter(({ appended }) => appended.frame <= to);
+  const isKnown = ({ frame }: AtStep): boolean => frame <= to;
+  const entries = record.entries.filter(({ appended }) => isKnown(appended));
   const committed = knownAt(record.committed, to);
   const entry = entries.find((each) => knownAt(each.committed, to)) ?? entries.at(-1);
   const answered = knownAt(record.answered, to);
@@ -56,6 +64,11 @@ export function fateAt(record: RequestRecord, { number: to, nodes }: Frame): Req
     frame: record.frame,
     node: record.node,
     kind: record.kind,
+    attempts: record.attempts.filter(isKnown).map((attempt) => ({ ...attempt, refused: knownAt(attempt.refused, to) })),
+    waits: record.waits.filter(isKnown),
+    forgotten: knownAt(record.forgotten, to),
+    repeats: record.repeats.filter(isKnown),
+    entryCount: entries.length,
     entry: entry && { index: entry.index, term: entry.term },
     appended: entry?.appended,
     holders: isOpen ? nodes.filter((node) => entries.some((each) => hasEntry(node, each))).map(({ id }) => id) : [],

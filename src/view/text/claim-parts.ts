@@ -1,6 +1,9 @@
 /** What every language reads from the parts of a claim in the same way. */
-import type { NodeId } from '#raft';
+import type { NodeFailure } from '#node';
+import type { ConfState, Message, NodeId } from '#raft';
 import type { Hindrance, LagPart } from '../narrator/claims/followers.ts';
+import type { Names } from '../narrator/claims/wording.ts';
+import type { Note, NoteKind } from '../summary/notes.ts';
 
 /** More leaders in between, or more faulty links, than this are only counted. */
 export const MOST_NAMED_WINS = 2;
@@ -23,4 +26,48 @@ export function mostOf(parts: readonly LagPart[]): number {
 /** A sentence about several followers names a cause only if it is the same for all. */
 export function sharedCause(parts: readonly LagPart[]): Hindrance | undefined {
   return shared(parts, ({ cause }) => cause)?.cause;
+}
+
+export function majorityOf(voters: readonly NodeId[]): number {
+  return Math.floor(voters.length / 2) + 1;
+}
+
+/** Says what distinguishes a configuration from an earlier one. */
+export function changeOf({
+  before,
+  after,
+}: {
+  before: ConfState;
+  after: ConfState;
+}): 'joint' | 'left-joint' | 'voters' | 'learners' | 'none' {
+  if (after.votersOutgoing.length > 0) return 'joint';
+  if (before.votersOutgoing.length > 0) return 'left-joint';
+  if (`${before.voters}` !== `${after.voters}`) return 'voters';
+  return `${before.learners}` === `${after.learners}` ? 'none' : 'learners';
+}
+
+/** True if a heartbeat named a commit index beyond the node's log. */
+export function hasLostEntries(failure: NodeFailure): boolean {
+  return failure.code === 'assumption-broken' && failure.detail.startsWith('tocommit');
+}
+
+export function isGrantedVote({ type, reject }: Message): boolean {
+  return type === 'MsgVoteResp' && !reject;
+}
+
+/** Notes of one kind, summed up. */
+export interface Tally extends Pick<Note, 'arrival' | 'isRestart' | 'isAgain'> {
+  readonly count: number;
+  readonly nodes: readonly NodeId[];
+}
+
+export type Noted<Kind extends NoteKind> = Tally & { readonly last: Note<Kind>['subject'] };
+
+/** For each kind, the clause for some notes, and the one for none. */
+export type NoteWords = { readonly [Kind in NoteKind]: readonly [some: (noted: Noted<Kind>, names: Names) => string, none: string] };
+
+export function notedOf(notes: readonly Note[]): Noted<NoteKind> {
+  const { subject, arrival } = notes.at(-1) as Note;
+  const [isRestart, isAgain] = [notes.every((note) => note.isRestart), notes.every((note) => note.isAgain)];
+  return { count: notes.length, nodes: nodesOf(notes), last: subject, arrival, isRestart, isAgain };
 }

@@ -3,7 +3,7 @@ import { capitalized } from '#common';
 import { BOOKMARK_LENGTH, type Bookmark, NOTE_LENGTH } from '#scenario';
 import { consequenceText, type RowStory } from '#view/narrator';
 import { commandSentences, stateSentences } from '#view/narrator/commands';
-import type { NarratedRun } from '#view/step';
+import { isPlainWrite, type NarratedRun } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
 import { optionSentences, withElection } from './background.ts';
@@ -12,7 +12,7 @@ import { optionSentences, withElection } from './background.ts';
 const SLIDES = 10;
 
 /** A heading, and the clause after it. */
-const CLAUSES = new RegExp(`^(.{8,${BOOKMARK_LENGTH}})(?:, (?:and|but|while) |，)(.+)$`, 'u');
+const CLAUSES = new RegExp(`^(.{8,${BOOKMARK_LENGTH}})(?:, (?:and|but|while) |: |[，：])(.+)$`, 'u');
 
 interface Opening {
   /** The user's own title, or empty. */
@@ -39,9 +39,9 @@ export function slideText({ name, note }: SlideText, { screen }: Catalogue): Sli
   return withinLimits({ name: head, note: screen.sentences([note, /^\S*=/.test(rest) ? rest : capitalized(rest)]) });
 }
 
-/** Makes two sentences of one that has a semicolon. */
+/** Makes two sentences of one that has a semicolon or a colon. */
 function halvesOf(sentence: string, { summary }: Catalogue): readonly string[] {
-  const [, first, second] = /^(.+?)(?:; |；)(.+)$/.exec(sentence) ?? [];
+  const [, first, second] = /^(.+?)(?:[;:] |[；：])(.+)$/.exec(sentence) ?? [];
   return first === undefined || second === undefined ? [sentence] : [summary.headline.sentence([first]), capitalized(second)];
 }
 
@@ -77,7 +77,7 @@ function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, ha
   const { result, points } = row;
   const untold = hasSetUp ? later : [...given, ...later];
   // The result names the writes itself.
-  const areNamed = result !== undefined && untold.every(({ command }) => command.type === 'request' && command.op.type === 'put');
+  const areNamed = result !== undefined && untold.every(({ command }) => command.type === 'request' && isPlainWrite(command.op));
   const told = areNamed ? [] : commandSentences(run, untold, text);
   const [name = text.situation.situation, ...rest] = result === undefined ? told : [result.headline, ...told];
   if (hasSetUp && result !== undefined && rest[0] !== undefined) rest[0] = text.situation.later(rest[0]);
@@ -96,12 +96,12 @@ export function storyScenes(run: NarratedRun, all: readonly RowStory[], title: s
   // A run usually builds up to its last commands, so these get their slides first.
   for (const story of stories.toReversed()) if (story.isOpen && story.setUp !== undefined && hasRoom()) setUps.add(story);
   for (const story of stories.toReversed()) if (setUps.has(story) && story.consequence !== undefined && hasRoom()) consequences.add(story);
-  const { question, start } = text.situation;
+  const { question, start, situation } = text.situation;
   const openingOf = (at: number): Opening => ({
     title: (opens(at) && title) || '',
     options: opens(at) ? optionSentences([run.setup()], text) : [],
     question,
-    fallback: start,
+    fallback: at === 0 ? start : situation,
   });
   const scenes = stories.flatMap((story, at) => [
     ...(setUps.has(story) ? [setUpScene(run, story, openingOf(at), text)] : []),

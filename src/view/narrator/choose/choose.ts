@@ -40,14 +40,12 @@ export interface Caption {
 }
 
 interface Headline extends Omit<Caption, 'reason'> {
-  /** Set if a change has replaced a headline which said only that the leader has stayed. */
-  readonly change: Claim | undefined;
   /** What the pattern's own claims cover. */
   readonly covered: readonly Instance[];
 }
 
 export function choose(findings: Findings, policy: Policy, ruler: Ruler): Caption {
-  const { headline, further, change, covered } = chooseHeadline(findings, policy);
+  const { headline, further, covered } = chooseHeadline(findings, policy);
   const rankOf = ({ role }: Claim): number => (role && policy.explainsFirst[role]) ?? Number.MAX_SAFE_INTEGER;
   const [subject] = headline.toSorted((a, b) => rankOf(a) - rankOf(b));
   const { choices, more = [], ifRoom } = findings.explain(headline, subject as Claim);
@@ -55,9 +53,21 @@ export function choose(findings: Findings, policy: Policy, ruler: Ruler): Captio
   const reason = choices.find(fits) ?? choices.at(-1) ?? [];
   const afterthought = ifRoom !== undefined && further.length === 0 && fits([...reason, ifRoom]) ? [ifRoom] : [];
   const news = [...further, ...afterthought, ...more];
-  const changes = untold(findings.changes, [...covered, ...coverOf([...reason, ...news])]);
-  const important = changes.filter(({ type, isMinor }) => !isMinor && type !== change?.type);
-  return { headline, reason, further: [...news, ...important.slice(0, policy.room.changes)] };
+  const changes = untold(findings.changes, [...covered, ...coverOf([...headline, ...reason, ...news])]);
+  const important = changes.filter(({ isMinor }) => !isMinor).sort((a, b) => Number(b.isPoint === true) - Number(a.isPoint === true));
+  const caption = { headline, reason, further: [...news, ...important.slice(0, policy.room.changes)] };
+  return withinRoom(caption, policy.room.sentences);
+}
+
+/** Drops sentences until the caption fits: first the end of the reason, unless it tells a change, and then news, which the summary has too. */
+function withinRoom(caption: Caption, sentences: number): Caption {
+  const { reason, further } = caption;
+  if (1 + reason.length + further.length <= sentences) return caption;
+  const isOrdinary = ({ isPoint, isUrgent }: Claim): boolean => !isPoint && !isUrgent;
+  const last = reason.at(-1);
+  if (reason.length > 1 && last !== undefined && isOrdinary(last) && last.covers === undefined)
+    return withinRoom({ ...caption, reason: reason.slice(0, -1) }, sentences);
+  return withinRoom({ ...caption, further: further.toSpliced(further.findLastIndex(isOrdinary), 1) }, sentences);
 }
 
 /** The headline does not depend on the language, so the picture can ask for it alone. */
@@ -66,8 +76,9 @@ export function chooseHeadline({ claims, changes, oldNews }: Findings, policy: P
   const further = claims.filter((claim) => !clauses.includes(claim) && hasRole(claim, pattern.further ?? [])).slice(0, policy.room.further);
   const covered = [...oldNews, ...coverOf([...clauses, ...further])];
   const others = pattern.saysNothing ? untold(changes, covered) : [];
-  const change = others.find(({ isMinor }) => !isMinor) ?? others[0];
-  return { headline: change === undefined ? clauses : [change], further, change, covered };
+  const important = others.filter(({ isMinor }) => !isMinor);
+  const change = important.find(({ isPoint }) => isPoint) ?? important[0] ?? others[0];
+  return { headline: change === undefined ? clauses : [change], further, covered };
 }
 
 /** Returns the first pattern whose places the claims can fill. The list of claims is empty if there is none. */

@@ -10,7 +10,10 @@ export interface ComparisonFacts {
   /** How the leadership ended, or that it has not. */
   leadership: { leadership: Leadership };
   'win-count': { count: number };
-  status: { node: NodeId; status: NodeAccount['status'] };
+  term: { nodes: readonly NodeId[]; term: Term };
+  /** `wasRetried`: in the other run, its client has retried it. Otherwise that run has it in the log twice. */
+  'first-attempt': { request: Request; wasRetried: boolean };
+  status: { nodes: readonly NodeId[]; status: NodeAccount['status'] };
   'has-committed': { nodes: readonly NodeId[] };
   'kept-up': { nodes: readonly NodeId[] };
   'no-snapshot': { nodes: readonly NodeId[] };

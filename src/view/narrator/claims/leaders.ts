@@ -6,7 +6,7 @@ import type { Part } from './instances.ts';
 import type { Request } from './requests.ts';
 
 /** `dropped`: by the user or a filter. `lost`: by random message loss. */
-export type SilenceCause = 'cut' | 'dropped' | 'lost' | 'held' | 'late' | 'slow-disk';
+export type SilenceCause = 'cut' | 'dropped' | 'lost' | 'held' | 'late' | 'behind-snapshot' | 'slow-disk' | 'clock-skew';
 
 export type Slowness = 'latency' | 'disks';
 
@@ -52,7 +52,7 @@ export interface LeaderFacts {
   'paused-leader': { node: NodeId; term: Term };
 
   // Why leaders do not last. `deaf` cannot hear the leader.
-  'will-fall': { leader: NodeId; deaf: NodeId; isCertain: boolean };
+  'will-fall': { leader: NodeId; deaf: readonly NodeId[]; isCertain: boolean };
   duel: { nodes: readonly NodeId[] };
   'deposed-again': { deaf: readonly NodeId[] };
 

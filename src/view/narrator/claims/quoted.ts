@@ -5,8 +5,10 @@ import type { ElectionFailure } from '../../step/elections/failed-election.ts';
 
 export interface QuotedFacts {
   harm: { violation: Violation };
+  /** Why Raft does not promise the violated property in this run. */
+  excuse: { violation: Violation };
   /** A part of the description of a key event. A step need not have every part. */
-  step: { step: FrameNumber; part: 'headline' | 'effect' | 'because' | 'so' };
+  step: { step: FrameNumber; part: 'headline' | 'cause' | 'outcomes' | 'effect' | 'because' | 'so' };
   'took-snapshot': { node: NodeId; index: Index };
   'is-leader': { node: NodeId };
   'not-yet-member': { node: NodeId };

@@ -33,7 +33,7 @@ export interface RequestFacts {
   'steady-discarded': { count: number };
 
   // How a request was committed. `majority` is empty unless it matters which nodes made it.
-  'committed-by': { request: Request; node: NodeId; majority: readonly NodeId[] };
+  'committed-by': { request: Request; node: NodeId; majority: readonly NodeId[]; isJoint: boolean };
   inherited: { request: Request; node: NodeId };
   forwarded: { request: Request; node: NodeId; leader: NodeId };
   /** `entry` is set if no other sentence names the write. */
@@ -60,7 +60,6 @@ export interface RequestFacts {
 
   // How a read was served.
   'never-written': { key: string };
-  'read-confirmed': { node: NodeId; leader: NodeId };
 
   // The sentences of a request's line, whose label is their subject.
   'fate-asked': { request: Request; node: NodeId };

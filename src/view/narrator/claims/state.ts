@@ -7,14 +7,14 @@ import type { Request } from './requests.ts';
 
 /** The statements that name no node. */
 export type Statement =
-  | ('no-running-leader' | 'no-node-leads' | 'majority-down' | 'majority-cut' | 'not-started' | 'joint' | 'interrupted')
+  | ('no-running-leader' | 'no-node-leads' | 'majority-down' | 'majority-cut' | 'not-started' | 'joint' | 'interrupted' | 'between-leaders')
   | ('no-election' | 'no-vote-left' | 'no-commit' | 'lacks-acknowledgements' | 'leader-stays' | 'old-heartbeats-ignored')
   | ('heartbeat-helps' | 'write-commits' | 'write-replaces' | 'write-confirms');
 
 /** Raft's rules, which need no evidence from a run. */
 export type Rule =
   | ('one-vote' | 'better-log' | 'needs-timeout' | 'awaits-timeout' | 'stale-until' | 'own-term-only' | 'joint-stays')
-  | ('sends-entries' | 'sends-snapshot');
+  | ('sends-entries' | 'sends-snapshot' | 'commit-beyond-log');
 
 /** `write` is the entry, if it can be named by its write. */
 export interface NamedEntry {
@@ -57,7 +57,8 @@ export interface StateFacts {
   'extra-entry': { nodes: readonly NodeId[]; index: Index };
   'extra-stays': { index: Index };
   'followers-behind': { leader: NodeId; nodes: readonly NodeId[] };
-  lag: { nodes: readonly NodeId[]; cause: LagCause; lacksEntries: boolean; commit: Index };
+  /** The nodes lack all entries from `first` to `commit`, if they lack any. */
+  lag: { nodes: readonly NodeId[]; cause: LagCause; lacksEntries: boolean; commit: Index; first: Index };
   'committed-up-to': { index: Index };
 
   // Service.

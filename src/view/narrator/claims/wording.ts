@@ -1,4 +1,5 @@
 /** What a language must supply for the claims. */
+import type { ClientOp } from '#node';
 import type { Entry, MessageType } from '#raft';
 import type { PropertyName } from '#sim';
 import type { MachineState } from '../../faults/node-faults.ts';
@@ -10,6 +11,7 @@ import type { Request } from './requests.ts';
 export interface Names {
   /** Such as `x=7`, or "the read of x". */
   request(request: Request): string;
+  op(op: ClientOp): string;
   /** Returns undefined unless the entry holds a write. */
   write(entry: Entry | undefined): string | undefined;
   message(type: MessageType): string;

@@ -6,6 +6,7 @@ import { sidesOf } from '../../network/partition.ts';
 import { shapeText } from '../../network/shape.ts';
 import { commandText } from '../../step/commands.ts';
 import { contextOf } from '../../step/context.ts';
+import { isPlainWrite } from '../../step/entry-names.ts';
 import type { NarratedRun } from '../../step/run.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { GivenCommand } from '../range/command-scenes.ts';
@@ -57,7 +58,7 @@ export function commandSentences(
 function groupKey(given: GivenCommand): string {
   const { command, frame } = given;
   if (shapesNetwork(given)) return 'network';
-  if (command.type === 'request' && command.op.type === 'put') return `put ${command.node}`;
+  if (command.type === 'request' && isPlainWrite(command.op)) return `put ${command.node}`;
   return GROUPED.has(command.type) ? command.type : `${frame}`;
 }
 
@@ -75,8 +76,8 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
   }
   switch (command.type) {
     case 'request': {
-      if (command.op.type === 'get') return words.read(onOneLine(command.op.key), command.node);
-      if (command.op.type !== 'put') return ordinary();
+      if (command.op.type === 'get' && !command.op.local) return words.read(onOneLine(command.op.key), command.node);
+      if (!isPlainWrite(command.op)) return ordinary();
       const names = group.flatMap((each) => (each.command.type === 'request' ? commandName(text, each.command.op) : []));
       return words.write(names, command.node);
     }
@@ -84,6 +85,7 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
       return isLeader ? words.leaderCrashes(command.node) : words.atNodes.crash(ids);
     case 'timeout':
     case 'campaign':
+      if (after.facts.some(({ type }) => type === 'Unpromotable' || type === 'CampaignBlocked')) return words.askedToCampaign(command.node);
       return isLeader ? ordinary() : words.atNodes[command.type](ids);
     case 'restart':
     case 'pause':

@@ -2,14 +2,17 @@
 import { mapPair, otherSide, type Pair, type Side } from '#sim';
 import { mainViolation } from '../../step/harm.ts';
 import type { Account, NodeAccount } from '../../summary/account.ts';
-import { type Aspect, type Difference, differingKey, ownRequests, worstLag } from '../../summary/differences.ts';
+import { type Aspect, type Difference, differingKey, differingNotes, ownRequests, worstLag } from '../../summary/differences.ts';
 import type { Leadership, RequestFate } from '../../summary/facts.ts';
+import type { NoteKind } from '../../summary/notes.ts';
 import { WRITES_UNDER_WAY } from '../../summary/returns.ts';
 import { commitAt } from '../../summary/summary.ts';
-import type { Claim } from '../claims/claim.ts';
+import { type Claim, found } from '../claims/claim.ts';
 import type { Role } from '../claims/roles.ts';
 import { catchUp, followerPart, overwrote, pastLag, presentLag } from './followers.ts';
+import { largestGroup, notesClaim } from './notes.ts';
 import type { Range } from './range.ts';
+import { historyOf, served } from './request-history.ts';
 import { asksTheSame, type RequestPair } from './request-pairs.ts';
 import { resultOf } from './requests.ts';
 
@@ -48,7 +51,18 @@ const CLAIMS: Readonly<Record<Aspect, (scope: Scope) => Claim>> = {
   leaders: ({ own }) => ({ type: 'win-count', count: own.wins.length }),
   'no-leader': ({ own }) => ({ type: 'time-without-commits', time: own.outage['no-leader'] }),
   members: ({ own: { voters, learners } }) => ({ type: 'members', voters, learners }),
-  status: ({ concerned }) => ({ type: 'status', node: (concerned[0] as NodeAccount).id, status: (concerned[0] as NodeAccount).status }),
+  status: ({ own, concerned }) => {
+    const { status = 'running' } = [...concerned, ...own.nodes].find((node) => node.status !== 'running') ?? {};
+    return {
+      type: 'status',
+      status,
+      nodes: idsOf((status === 'running' ? concerned : own.nodes).filter((node) => node.status === status)),
+    };
+  },
+  terms: ({ concerned }) => {
+    const { term } = concerned[0] as NodeAccount;
+    return { type: 'term', nodes: idsOf(concerned.filter((node) => node.term === term)), term };
+  },
   overwrites: ({ own }) => overwrote(own.overwrites),
   behind: (scope) => {
     const { accounts, side, concerned } = scope;
@@ -170,4 +184,35 @@ export function accountContrasts(compared: Compared, differences: readonly Diffe
   const worse: Side = ours > theirs ? 0 : 1;
   const claims = mapPair(own, (claim, side) => (outage && side === worse ? [claim, differenceClaims(compared, outage)[side]] : [claim]));
   return [{ role: 'other-account', side: outage === undefined ? 1 : otherSide(worse), claims }];
+}
+
+/** Finds the latest request that got the same result in another way: by more attempts or entries, or as another kind of read. */
+export function historyContrasts(ranges: Pair<Range>, requests: readonly RequestPair[]): readonly Contrast[] {
+  const attemptsOf = ({ attempts, repeats }: RequestFate): string => `${attempts.length} ${repeats.length}`;
+  return requests.toReversed().flatMap(([ours, theirs]): readonly Contrast[] => {
+    if (ours === undefined || theirs === undefined) return [];
+    const ways = mapPair([ours, theirs], (fate, side) => found(served(ranges[side], fate)));
+    const isServedOtherwise = ours.answered?.service?.way !== theirs.answered?.service?.way && ways.every(({ length }) => length > 0);
+    if (isServedOtherwise) return [{ role: 'other-history', side: 1, claims: ways }];
+    if (attemptsOf(ours) === attemptsOf(theirs)) return [];
+    const claims = mapPair([ours, theirs], (request, side): readonly Claim[] => {
+      const own = historyOf(ranges[side], request).filter(({ type }) => type === 'retried' || type === 'repeated');
+      if (own.length === 0 && request.entryCount > 1) return [{ type: 'logged-twice', request, isRetry: false }];
+      return own.length > 0 ? own : [{ type: 'first-attempt', request, wasRetried: ours.attempts.length !== theirs.attempts.length }];
+    });
+    return [{ role: 'other-history', side: 1, claims }];
+  });
+}
+
+/** Returns what each run has to say about a kind of notable fact. */
+export function noteClaims({ ranges, accounts }: Compared, kind: NoteKind): Pair<Claim> {
+  return mapPair(accounts, ({ notes }, side) => notesClaim(ranges[side], kind, largestGroup(notes.filter((note) => note.kind === kind))));
+}
+
+export function noteContrasts(compared: Compared): readonly Contrast[] {
+  return differingNotes(compared.accounts).map((kind) => ({
+    role: 'other-history',
+    side: 1,
+    claims: mapPair(noteClaims(compared, kind), (claim) => [claim]),
+  }));
 }

@@ -1,7 +1,7 @@
 /** Finds who has won, and that a leader has stayed. */
-import { type FrameNumber, leaderOf } from '#sim';
+import { type FrameNumber, ignoresRivals, leaderOf, nodeIn, nodeOf } from '#sim';
 import { newcomersOf } from '../../step/configurations/newcomers.ts';
-import type { Leadership } from '../../summary/facts.ts';
+import type { Leadership, LeadershipEnd } from '../../summary/facts.ts';
 import { type Candidate, type Claim, found } from '../claims/claim.ts';
 import type { Instance } from '../claims/instances.ts';
 import { currentLeadership, hasRunningLeader, latestCommand, MANY, type Range, winsAfter } from './range.ts';
@@ -36,6 +36,43 @@ export function newLeader(range: Range, since: FrameNumber): Candidate {
   return { type: earlier.node === node ? 'reelected' : 'took-over', node, ...traits };
 }
 
+function isHalt({ cause }: LeadershipEnd): boolean {
+  return cause === 'crash' || cause === 'stop';
+}
+
+/** Returns the leaders that have stepped down in the range, and do not lead again. */
+export function deposedLeaders(range: Range): readonly Leadership[] {
+  const current = currentLeadership(range);
+  return range.summary.leaders.filter(({ node, end }) => end !== undefined && !isHalt(end) && node !== current?.node);
+}
+
+/** A win in the same range implies these, and a scene has a role for them. */
+export function stepDowns(range: Range): readonly Claim[] {
+  if (range.scene !== undefined || winsAfter(range, range.from).length > 0) return [];
+  return deposedLeaders(range).map(({ node, term }) => ({
+    type: 'stepped-down',
+    node,
+    about: { nodes: [node] },
+    covers: [`term ${term}`],
+  }));
+}
+
+/** Finds a voter that would have ignored the winner, had the user not told it to forget its leader. */
+export function forgottenLeader(range: Range): Candidate {
+  const { run, summary, from } = range;
+  const [winner] = winsAfter(range, from);
+  const forgot = summary.commands.findLast((step) => run.frame(step).facts.some(({ type }) => type === 'LeaderForgotten'));
+  if (winner === undefined || forgot === undefined || !ignoresRivals(run.setup())) return undefined;
+  const node = nodeIn(run.frame(forgot));
+  for (let step = forgot; step < winner.frame && node !== winner.node; step += 1) {
+    const voter = nodeOf(run.frame(step).nodes, node);
+    if (voter?.lead !== 0) return undefined;
+    if (voter.vote === winner.node && voter.term === winner.term)
+      return { type: 'forgot-leader', node, winner: winner.node, covers: [`forgot ${node}`], isPoint: true };
+  }
+  return undefined;
+}
+
 /** A stale leader explains why a request is stuck, however long ago it was replaced. */
 export function replacement(range: Range): Candidate {
   const current = currentLeadership(range);
@@ -53,7 +90,9 @@ export function stayingLeader(range: Range): readonly Claim[] {
   const { node } = leadership;
   const since = latestCommand(range);
   const covers = coverOfLeader(range);
-  const ledThroughout = leadership.frame <= (summary.commands[0] ?? summary.from);
+  const start = summary.commands[0] ?? summary.from;
+  const ledThroughout =
+    leadership.frame <= start && summary.leaders.every(({ end }) => end === undefined || end.frame <= start || isHalt(end));
   const leader: Claim = { type: ledThroughout ? 'led-throughout' : 'leads', node, role: 'leader', covers };
   const { event } = run.frame(since);
   const newcomers = event.type === 'command' && event.command.type === 'add-machine' ? newcomersOf(frame) : [];

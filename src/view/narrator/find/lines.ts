@@ -13,9 +13,11 @@ import { returnsOf } from './followers.ts';
 import { coverOfWins } from './leaders.ts';
 import { churnIn, impasseIn, reasonOfImpasse, threatToLeader } from './liveness.ts';
 import { MANY, type Range } from './range.ts';
+import { historyOf } from './request-history.ts';
 import { fateOf } from './request-lines.ts';
 import { coverOfRequests, steadyCount } from './requests.ts';
 import { coverOfState, remedyOf, stateClaims } from './state.ts';
+import { causeOfViolation } from './violations.ts';
 
 /** How much a line adds to a headline, from the most to the least. */
 export const LINE_RANKS = ['safety', 'subject', 'leaders', 'failed', 'now', 'count', 'elections', 'request', 'faults', 'changes'] as const;
@@ -77,13 +79,16 @@ export function linesOf(range: Range, headline: readonly Claim[], options: LineO
 }
 
 /** Safety and liveness have a line each, if a property of that kind is violated. */
-function violationLines({ summary }: Range): readonly Line[] {
+function violationLines(range: Range): readonly Line[] {
+  const { summary } = range;
   return (['safety', 'liveness'] as const).flatMap((subject) => {
     const violations = summary.violations.filter((violation) => violatesSafety(violation) === (subject === 'safety'));
     const [first] = violations;
     if (first === undefined) return [];
     const properties = [...new Set(violations.map(({ property }) => property))].slice(0, MANY);
-    return { subject, claims: [{ type: 'violated', properties, isExpected: first.expected }], step: first.frame, rank: 'safety' };
+    const cause = subject === 'safety' ? causeOfViolation(range) : [];
+    const isExpected = first.expected && !cause.some(({ type }) => type === 'excuse');
+    return { subject, claims: [{ type: 'violated', properties, isExpected }, ...cause], step: first.frame, rank: 'safety' };
   });
 }
 
@@ -129,7 +134,7 @@ function requestLines(range: Range, named: Request | undefined): readonly Line[]
 export function requestLine(range: Range, fate: RequestFate, isCertainlyDoomed: boolean): Line {
   return {
     subject: fate,
-    claims: fateOf(fate, range.frame, isCertainlyDoomed),
+    claims: [...fateOf(fate, range.frame, isCertainlyDoomed), ...historyOf(range, fate)],
     step: lastChangeOf(fate),
     rank: 'request',
     covers: coverOfRequests(range, [fate]),

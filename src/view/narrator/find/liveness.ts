@@ -1,11 +1,25 @@
 /** Finds why no leader can be elected, commit or last. */
 import type { NodeId } from '#raft';
-import { Channels, churnOf, deafTo, fewestOf, ignoresRivals, impasseOf, isRunning, leaderOf, type NodeView, nodeOf, threatsOf } from '#sim';
+import {
+  Channels,
+  churnOf,
+  culpritsOf,
+  deafTo,
+  ignoresRivals,
+  impasseOf,
+  isRunning,
+  leaderOf,
+  type NodeView,
+  nodeOf,
+  Reach,
+  threatsOf,
+} from '#sim';
 import { needsExplanation } from '../../network/liveness-text.ts';
 import type { Leadership } from '../../summary/facts.ts';
 import { candidaciesBetween } from '../../summary/summary.ts';
-import type { Candidate, ClaimOf } from '../claims/claim.ts';
+import { type Candidate, type ClaimOf, covering } from '../claims/claim.ts';
 import { nodesOf, OUTAGE } from '../claims/instances.ts';
+import { unawareNodes } from './members.ts';
 import { MANY, type Range } from './range.ts';
 
 /** Returns undefined if a count of voters explains the impasse. `lacksCount`: no other claim has that count. */
@@ -19,10 +33,18 @@ export function reasonOfImpasse({ impasse }: ClaimOf<'impasse'>): ClaimOf<'impas
   return { type: 'impasse-reason', impasse, covers: OUTAGE };
 }
 
+/** Names the removed nodes whose elections have deposed leaders. */
+function disruptiveNodes(range: Range): Candidate {
+  const unaware = unawareNodes(range);
+  return unaware?.effect === 'deposes' ? covering(OUTAGE, unaware) : undefined;
+}
+
 /** Says that no leader can last, if that is certain. Otherwise it says what has deposed each of the latest leaders. */
 export function churnIn(range: Range): Candidate {
   const { run, frame, summary, state } = range;
-  if (frame.violations.length > 0 || frame.links.length === 0) return undefined;
+  if (frame.violations.length > 0) return undefined;
+  const disruptive = disruptiveNodes(range);
+  if (disruptive !== undefined || frame.links.length === 0) return disruptive;
   const fallen = summary.leaders.filter(({ end }) => end !== undefined).slice(-MANY);
   const deposers = fallen.map((leadership) => deposersOf(range, leadership));
   // A run that has settled may have found a leader that stays.
@@ -33,7 +55,12 @@ export function churnIn(range: Range): Candidate {
   if (isRecurring && leaders.length === 2 && deposers.every(isOtherLeader)) return { type: 'duel', nodes: leaders, covers: OUTAGE };
   const churn = churnOf(frame, run.setup());
   if (churn !== undefined) return { type: 'no-leader-lasts', deaf: churn.deaf, covers: OUTAGE };
-  return isRecurring ? { type: 'deposed-again', deaf: fewestOf(deposers), covers: OUTAGE } : undefined;
+  if (!isRecurring) return undefined;
+  const reach = new Reach(frame, run.setup());
+  const mayLead = frame.nodes.filter((node) => leaders.includes(node.id) || node.state === 'StateLeader' || reach.canGetVotes(node));
+  const deaf = mayLead.map((node) => deafTo(frame, run.setup(), node)).filter(({ length }) => length > 0);
+  const isSpared = frame.nodes.some((node) => node === leaderOf(frame) && deafTo(frame, run.setup(), node).length === 0);
+  return isSpared ? undefined : { type: 'deposed-again', deaf: culpritsOf(deaf, deposers), covers: OUTAGE };
 }
 
 /** Warns that the present leader will or may be deposed. Elections can be so far apart that the run looks settled between them. */
@@ -41,9 +68,11 @@ export function threatToLeader(range: Range): Candidate {
   const { run, frame } = range;
   const leader = leaderOf(frame);
   if (leader === undefined || frame.violations.length > 0) return undefined;
-  const [certain] = threatsOf(frame, run.setup()).get(leader.id) ?? [];
-  const deaf = certain ?? restlessNodes(range)[0];
-  return deaf === undefined ? undefined : { type: 'will-fall', leader: leader.id, deaf, isCertain: certain !== undefined };
+  const certain = threatsOf(frame, run.setup()).get(leader.id) ?? [];
+  const restless = restlessNodes(range);
+  // A reason must name every node without which the trouble would go on, even if only some are certain to cause it.
+  const deaf = [...new Set([...certain, ...restless])].sort((a, b) => a - b);
+  return deaf.length === 0 ? undefined : { type: 'will-fall', leader: leader.id, deaf, isCertain: certain.length === deaf.length };
 }
 
 /** Returns the voters that hear no leader, and whose elections nothing keeps from the present one. */
@@ -59,11 +88,13 @@ function restlessNodes({ run, frame }: Range): readonly NodeId[] {
   });
 }
 
-/** Returns the nodes that could not hear the leader, and had campaigned in a later term by the time that it fell. */
-function deposersOf({ run, frame, summary }: Range, { node, term, end }: Leadership): readonly NodeId[] {
+/** Returns the nodes that could not hear the leader, and had campaigned in a term up to the one that deposed it. */
+function deposersOf({ run, frame }: Range, { node, term, end }: Leadership): readonly NodeId[] {
   if (end?.cause !== 'later-term') return [];
   const then = run.frame(end.frame);
   if (then.links !== frame.links) return [];
-  const campaigners = nodesOf(candidaciesBetween(run, summary.from, end.frame).filter((candidacy) => candidacy.term > term));
+  const campaigners = nodesOf(
+    candidaciesBetween(run, 0, end.frame).filter((candidacy) => candidacy.term > term && candidacy.term <= end.term),
+  );
   return deafTo(then, run.setup(), nodeOf(then.nodes, node) as NodeView).filter((id) => campaigners.includes(id));
 }

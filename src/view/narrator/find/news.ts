@@ -9,6 +9,7 @@ import { leaderOutcome, servingOutcome } from '../range/leader-states.ts';
 import type { Outcome, SettledState } from '../range/outcome.ts';
 import { commitTestAt } from '../range/settled.ts';
 import { type Vacancy, vacancyOf } from './causes/vacancy.ts';
+import { deposedLeaders } from './leaders.ts';
 import { ownResultOf } from './own-result.ts';
 import { currentLeadership, type Range, rangeOf } from './range.ts';
 import { withoutRepeatedChanges } from './requests.ts';
@@ -51,8 +52,6 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
   const { from, summary } = range;
   const current = currentLeadership(range);
   const winner = current !== undefined && current.frame > from ? current : undefined;
-  const hasSteppedDown = ({ node, end }: Leadership): boolean =>
-    end !== undefined && end.cause !== 'crash' && end.cause !== 'stop' && node !== current?.node;
   const groups = groupsOf(
     run,
     outcome,
@@ -66,7 +65,7 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
     state,
     groups,
     winner,
-    deposed: summary.leaders.findLast(hasSteppedDown),
+    deposed: deposedLeaders(range).at(-1),
     vacancy: outcome.state === undefined ? vacancyOf(run, summary) : undefined,
     survivor,
     ownResult: isServing && groups.length === 0 && !hasOtherNews(run, summary) ? ownResultOf(range) : undefined,
@@ -95,8 +94,8 @@ function newsworthyState(run: NarratedRun, { from, to, state }: Outcome, winner:
 
 /** The response to a write whose commit an earlier scene has told is no news, and neither is a client that gives up. */
 function isNews(fate: RequestFate, from: number): boolean {
-  const { committed, refused, superseded, discarded, completed, answered } = fate;
-  const facts = [fate, committed, refused, superseded, discarded, completed, committed === undefined ? answered : undefined];
+  const { committed, refused, superseded, discarded, completed, answered, forgotten } = fate;
+  const facts = [fate, committed, refused, superseded, discarded, completed, forgotten, committed === undefined ? answered : undefined];
   return facts.some((fact) => fact !== undefined && fact.frame > from);
 }
 

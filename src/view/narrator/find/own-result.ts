@@ -1,10 +1,12 @@
 /** Finds the result of a scene that has brought no new fault, no request and no election. That its leader has stayed is no news. */
+import type { Index } from '#raft';
 import { type Command, type CommandType, type EventKind, type FrameNumber, nodeIn, nodeOf } from '#sim';
 import type { NarratedRun } from '../../step/run.ts';
 import { accountsAround } from '../../summary/account.ts';
 import type { Candidate, Claim } from '../claims/claim.ts';
+import { nodesOf } from '../claims/instances.ts';
 import type { GivenCommand } from '../range/command-scenes.ts';
-import { caughtUp } from './changes.ts';
+import { caughtUp, changesOf } from './changes.ts';
 import { catchUp, coverOfOverwrites, isStaged, repairs, repairsIn } from './followers.ts';
 import { isSound, type Range } from './range.ts';
 
@@ -26,7 +28,10 @@ export function ownResultOf(range: Range): Candidate {
   // An overwrite after rejections is only the end of a repair.
   const endsRepair = step !== undefined && run.keyEvents().at(step)?.kind === 'repair' && summary.rejections.length > 0;
   const repair = isStaged(range) && repairsIn(range).length > 0 ? repairs(range) : undefined;
-  return caughtUpNodes(range, commands) ?? (endsRepair ? repair : undefined) ?? (step === undefined ? repair : stepClaim(range, step));
+  const ofStep = step === undefined ? repair : stepClaim(range, step, commands);
+  // A repeat that was not executed, or a new configuration, says more than the step at which its message arrived.
+  const yields = ofStep?.type === 'step' && changesOf(range).some(({ isPoint, isMinor }) => isPoint && !isMinor);
+  return caughtUpNodes(range, commands) ?? (endsRepair ? repair : undefined) ?? (yields ? undefined : ofStep);
 }
 
 /** Finds the running members that were behind, and have caught up. */
@@ -48,15 +53,22 @@ function caughtUpNodes({ run, summary }: Range, commands: readonly GivenCommand[
       );
 }
 
-function stepClaim(range: Range, step: FrameNumber): Claim {
+function stepClaim(range: Range, step: FrameNumber, commands: readonly GivenCommand[]): Claim {
   const { run } = range;
   const key = run.keyEvents().at(step);
-  const { event, facts } = run.frame(key?.decision ?? step);
+  const { event } = run.frame(key?.decision ?? step);
   const about = { nodes: [nodeIn(run.frame(step))], step };
   // The line above the headline already names the command.
   if (event.type === 'command') {
-    const taken = facts.find((fact) => fact.type === 'SnapshotTaken');
-    if (taken !== undefined) return { type: 'took-snapshot', node: event.node, index: taken.snapshot.index, about };
+    const indexAt = (at: FrameNumber): Index | undefined =>
+      run.frame(at).facts.find((fact) => fact.type === 'SnapshotTaken')?.snapshot.index;
+    const index = indexAt(step);
+    const nodes = nodesOf(
+      commands.filter(({ frame }) => indexAt(frame) === index).map(({ frame }) => ({ node: nodeIn(run.frame(frame)) })),
+    );
+    if (index !== undefined && nodes.length > 1) return { type: 'snapshots-taken', nodes, index, about: { nodes, step } };
+    if (index !== undefined) return { type: 'took-snapshot', node: event.node, index, about };
+    if (event.command.type === 'snapshot') return { type: 'step', step, part: 'so', about };
     if ('peer' in event.command) return { type: 'probing', leader: event.command.node, node: event.command.peer, about };
   }
   return { type: 'step', step, part: 'headline', about, covers: key?.kind === 'repair' ? coverOfOverwrites(range) : [] };
@@ -73,7 +85,7 @@ function decisiveStep({ run, to }: Range, commands: readonly GivenCommand[]): Fr
 
 /** Returns the step that shows what a command did. */
 function stepAfter(run: NarratedRun, { frame, command }: GivenCommand, to: FrameNumber): FrameNumber | undefined {
-  if (command.type === 'snapshot') return run.frame(frame).facts.some(({ type }) => type === 'SnapshotTaken') ? frame : undefined;
+  if (command.type === 'snapshot') return frame;
   if (command.type === 'report-unreachable' || command.type === 'report-snapshot') {
     const stateAt = (step: FrameNumber): string | undefined =>
       nodeOf(run.frame(step).nodes, command.node)?.progress.find(({ id }) => id === command.peer)?.state;

@@ -26,7 +26,7 @@ export function asksTheSame(requests: Pair<RequestFate>): boolean {
   const [ours, theirs] = mapPair(requests, ({ kind }) => {
     if (kind.type === 'transfer') return `transfer ${kind.to}`;
     // The same command adds a learner in one run, and demotes a voter in a run that began with more nodes.
-    if (kind.type === 'change' && kind.demotes !== undefined) return `demote ${kind.demotes}`;
+    if (kind.type === 'change' && kind.roleChange?.type === 'demotion') return `demote ${kind.roleChange.node}`;
     if (kind.type === 'change') return kind.changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join();
     const { op } = kind;
     return JSON.stringify([op.type, op.key, 'value' in op && op.value, 'expect' in op && op.expect]);

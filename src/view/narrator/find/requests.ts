@@ -54,8 +54,11 @@ export function discardedEntries(requests: readonly RequestFate[]): readonly Ent
 export function coverOfRequests({ run, from, to }: Range, requests: readonly RequestFate[]): readonly Instance[] {
   const lost = discardedEntries(requests);
   const overwrites = overwritesBetween(run, from, to).filter((each) => lost.some(({ index }) => each.from <= index && index <= each.to));
-  const changesMembers = requests.some(({ kind, refused }) => kind.type === 'change' && refused === undefined);
-  return [...overwrites.map(({ frame }): Instance => `overwrite ${frame}`), ...(changesMembers ? (['members'] as const) : [])];
+  return overwrites.map(({ frame }): Instance => `overwrite ${frame}`);
+}
+
+export function coverOfRefusals(requests: readonly RequestFate[]): readonly Instance[] {
+  return requests.flatMap(({ refused }): readonly Instance[] => (refused ? [`step ${refused.frame}`] : []));
 }
 
 /** A membership change that is requested twice is refused the second time. A headline about that refusal would deny the change. */

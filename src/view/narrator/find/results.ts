@@ -3,6 +3,7 @@ import type { NodeId } from '#raft';
 import type { Pair } from '#sim';
 import type { Account } from '../../summary/account.ts';
 import { type Aspect, type Difference, differences } from '../../summary/differences.ts';
+import { WRITES_UNDER_WAY } from '../../summary/returns.ts';
 
 /** After a violation, no entry can be relied on as committed. */
 const OF_COMMITS: readonly Aspect[] = ['behind', 'past-lag', 'commit', 'values'];
@@ -18,18 +19,22 @@ export function resultDifferences(accounts: Pair<Account>, isBranch: boolean): r
     requests: true,
     members: true,
     values: !haveSameWrites,
-    steady: !haveSameSteadyWrites,
   };
   const isResult = (aspect: Aspect, id: NodeId): boolean => {
     const [ours, theirs] = [first.nodes[id - 1], second.nodes[id - 1]];
     if (ours === undefined || theirs === undefined) return false;
     const both = [ours, theirs];
     if (aspect === 'status') return isBranch || both.some(({ status }) => status === 'stopped');
-    if (!both.every(({ isMember, status }) => isMember && (isBranch || status === 'running'))) return false;
+    if (aspect === 'terms') return both.every(({ status }) => status === 'running');
+    const lacksFarMore = aspect === 'behind' && Math.abs(ours.lacks - theirs.lacks) > WRITES_UNDER_WAY;
+    if (!both.every(({ isMember, status }) => isMember && (isBranch || lacksFarMore || status === 'running'))) return false;
     // If one run has a write less, a follower that is cut off there only has less to lack.
     return aspect !== 'behind' || (ours.lacks !== theirs.lacks && (isBranch || haveSameWrites || both.some(({ lag }) => lag)));
   };
-  return differences(accounts).flatMap(({ aspect, nodes }) => {
+  // That steady writes were switched on or off is worth a contrast only if nothing has followed from it.
+  const isOwnEffect = ({ aspect }: Difference): number => Number(aspect === 'steady' && !haveSameSteadyWrites && !isBranch);
+  const ranked = differences(accounts).toSorted((a, b) => isOwnEffect(a) - isOwnEffect(b));
+  return ranked.flatMap(({ aspect, nodes }) => {
     if ((!isBranch && isGiven[aspect]) || (hasViolation && OF_COMMITS.includes(aspect))) return [];
     const results = nodes.filter((id) => isResult(aspect, id));
     return nodes.length === 0 || results.length > 0 ? { aspect, nodes: results } : [];

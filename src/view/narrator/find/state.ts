@@ -1,7 +1,7 @@
 /** Finds what holds in a run that has settled: its facts first, then the rule behind them, and then the remedy. */
 import { decodeRequest } from '#node';
 import type { Index, NodeId } from '#raft';
-import { decides, entryAt, type Frame, hasMajority, isRunning, lastIdOf, type NodeView, nodeOf } from '#sim';
+import { decides, entryAt, type Frame, hasMajority, isRunning, lastIdOf, lastIndexOf, type NodeView, nodeOf } from '#sim';
 import { sidesOf } from '../../network/partition.ts';
 import { configurationOf, isVoter } from '../../network/reach.ts';
 import { type Candidate, type Claim, found } from '../claims/claim.ts';
@@ -115,7 +115,15 @@ function leaderClaims(state: LeaderFinding & Evidence, frame: Frame): StateClaim
       return { headline: { type: 'extra-entry', nodes, index }, facts: [cause ?? leads], rule: { type: 'extra-stays', index } };
     }
     case 'behind': {
-      const lag: Claim = { type: 'lag', nodes, cause: state.cause, lacksEntries: state.lacksEntries, commit: leader.commit };
+      const longest = Math.max(...frame.nodes.filter(({ id }) => nodes.includes(id)).map(({ log }) => lastIndexOf(log)));
+      const lag: Claim = {
+        type: 'lag',
+        nodes,
+        cause: state.cause,
+        lacksEntries: state.lacksEntries,
+        first: longest + 1,
+        commit: leader.commit,
+      };
       return {
         headline: { type: 'followers-behind', leader: node, nodes: state.all },
         facts: found(lag, firstStall(frame, leader, nodes)),

@@ -2,7 +2,7 @@
 import { type Command, type CommandType, type EventKind, type Frame, type FrameNumber, type KeyEvents, lastAtMost, paceOf } from '#sim';
 import type { NarratedRun, OwnCommands } from '../../step/run.ts';
 import { hasOutcomes } from '../../summary/summary.ts';
-import { isFinalOutcome } from './outcome-at.ts';
+import { isDeadline, isFinalOutcome } from './outcome-at.ts';
 import { TIMEOUTS_WITHOUT_OUTCOME } from './search.ts';
 
 export interface GivenCommand {
@@ -26,6 +26,8 @@ interface SceneRecord extends CommandScene {
   hasResult: boolean;
   /** The next step to test. No step from the scene's latest command or result up to this one has settled. */
   candidate: FrameNumber;
+  /** The latest step after the scene's last command at which a run that has not settled is summed up. */
+  deadline?: FrameNumber | undefined;
 }
 
 /** After one of these events, or after a read has been answered, the next command begins a new scene. */
@@ -72,9 +74,12 @@ export class CommandScenes {
     return (this.stepOf(current) ?? Number.POSITIVE_INFINITY) > step ? current : this.#scenes[current.position + 1];
   }
 
-  /** A scene stands where the run has settled, or else just before the next command. Returns undefined until one of these is known. */
+  /**
+   * A scene stands where the run has settled, or else just before the next command, or else at the latest deadline. Returns undefined
+   * until one of these is known.
+   */
   stepOf(scene: CommandScene): FrameNumber | undefined {
-    return this.settledAt(scene) ?? scene.end;
+    return this.settledAt(scene) ?? scene.end ?? this.#scenes[scene.position]?.deadline;
   }
 
   settledAt({ position }: CommandScene): FrameNumber | undefined {
@@ -92,7 +97,9 @@ export class CommandScenes {
       if (command !== undefined) this.#addCommand({ frame: this.#read, command });
       const scene = this.#scenes.at(-1);
       if (scene === undefined || events === undefined) continue;
-      if (!RESULTS.has(events.at(this.#read)?.kind) && !answersRead(this.#run.frame(this.#read))) continue;
+      const frame = this.#run.frame(this.#read);
+      if (isDeadline(this.#run, frame) && isFinalOutcome(this.#run, frame)) scene.deadline = this.#read;
+      if (!RESULTS.has(events.at(this.#read)?.kind) && !answersRead(frame)) continue;
       scene.hasResult = true;
       scene.candidate = this.#read;
     }
@@ -105,6 +112,7 @@ export class CommandScenes {
     if (current !== undefined && !current.hasResult && !this.#isAfterPause(current, frame) && !this.#wasTold(current, frame)) {
       current.commands.push(given);
       current.candidate = frame;
+      current.deadline = undefined;
       return;
     }
     if (current !== undefined) current.end = frame - 1;
@@ -152,7 +160,7 @@ export class CommandScenes {
 
 /** raftexample answers a read in the event of its request. */
 function answersRead({ facts, http, number }: Frame): boolean {
-  return facts.some(({ type }) => type === 'ReadServed') || (http?.frame === number && http.method === 'GET');
+  return facts.some(({ type }) => type === 'ReadServed' || type === 'LocalReadServed') || (http?.frame === number && http.method === 'GET');
 }
 
 function lastCommandOf({ commands, start }: CommandScene): FrameNumber {

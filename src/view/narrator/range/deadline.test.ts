@@ -6,13 +6,15 @@ import { crash, lastStep, led, linesAtOutcome, remove } from './staging.testkit.
 describe('a run that does not settle', () => {
   const endless = () => led().give(crash(5), remove(5)).wait(200_000).give({ type: 'restart', node: 5 });
 
-  test('gets its summary at the first stop after 40 election timeouts, without a forecast', () => {
+  test('gets its summary at the first stop after 40 election timeouts, with the cause and no remedy', () => {
     const run = endless();
     const start = run.world.head.time;
     expect(run.settle().state).toBeUndefined();
     expect((run.world.head.time - start) / 1_000_000).toBeCloseTo(6.1, 0);
     expect(linesAtOutcome(run)[0]).toMatch(/^\d+ new leaders in 6(\.\d)? s\.$/);
-    expect(lastStep(run).sentences(EN).outcome).toMatchObject({ now: undefined, remedy: undefined });
+    const { now, remedy } = lastStep(run).sentences(EN).outcome;
+    expect(now.text).toMatch(/^Node 5 does not know that it was removed\./);
+    expect(remedy).toBeUndefined();
   });
 
   test('has it at that step only, and again after the same time', () => {

@@ -41,7 +41,7 @@ export function outcomeAt(run: NarratedRun, number: FrameNumber): Outcome | unde
 }
 
 /** True at the first stop at or after a deadline. */
-function isDeadline(run: NarratedRun, { number, time, manual }: Frame): boolean {
+export function isDeadline(run: NarratedRun, { number, time, manual }: Frame): boolean {
   const events = run.keyEvents();
   const deadline = deadlineOf(run);
   if (manual !== undefined || time < deadline || events.stopBefore(number + 1) !== number) return false;

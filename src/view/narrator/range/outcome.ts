@@ -70,6 +70,8 @@ export interface Outcome {
   readonly state: SettledState | undefined;
   /** Set if the steps are a scene of the user's commands. `isInterrupted`: the next command came before the run had settled. */
   readonly scene?: { readonly isLast: boolean; readonly isInterrupted: boolean };
+  /** The step at which the scene before this one stands. It can lie well before `from`. */
+  readonly previousStep?: FrameNumber | undefined;
 }
 
 export interface Evidence {

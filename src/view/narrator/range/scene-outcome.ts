@@ -38,7 +38,10 @@ export function sceneOutcome(run: NarratedRun, scene: CommandScene, to: FrameNum
   const latest = LATEST.get(scene);
   if (latest?.to === to && latest.scene?.isLast === (scene.end === undefined)) return latest;
   const isFinal = isFinalOutcome(run, run.frame(to));
+  const scenes = commandScenesOf(run);
+  const previous = scenes?.all()[scene.position - 1];
   const outcome = {
+    previousStep: previous && scenes?.stepOf(previous),
     from: scene.start - 1,
     to,
     state: isFinal ? outcomeAt(run, to)?.state : undefined,

@@ -27,13 +27,14 @@ const lastResult = (...script) => resultsOf(demonstrate(...script)).at(-1);
 const failFlush = () => ({ type: 'fail-flush', node: 3 });
 const writeEvery = (micros) => () => ({ type: 'write-every', micros });
 const cutTo = (...receivers) => onLinksTo({ type: 'cut' }, ...receivers);
+const slowClock = () => ({ type: 'tick-period', node: 3, perMille: 2_000 });
 const BARE_TIMEOUT = /^Node \d heard nothing from node 3 for an election timeout\./;
 
 test.each([
   ['a slow disk whose fsync is about to fail', [writeEvery(50_000), slowDisk(2_000_000, 3), failFlush]],
   ['a cut link that is also slow', [onLinksTo({ type: 'link', latency: 400_000 }, 1), cutTo(1)]],
   ['a cut link to a follower with a fast clock', [() => ({ type: 'tick-period', node: 1, perMille: 500 }), cutTo(1)]],
-  ['a leader with a slow clock', [() => ({ type: 'tick-period', node: 3, perMille: 8_000 })]],
+  ['a slow clock at a leader whose link is also slow', [onLinksTo({ type: 'link', latency: 400_000 }, 1, 2, 4, 5), slowClock]],
 ])('after %s, no single fault is blamed', (_, move) => {
   expect(lastResult({}, move).reason).toMatch(BARE_TIMEOUT);
 });

@@ -1,11 +1,14 @@
 /** Words a narration for the caption and the summary, and combines it with the sentences of its step. */
-import type { Command } from '#sim';
+import type { Command, FrameNumber } from '#sim';
 import { sentences } from '../../step/context.ts';
 import type { OutcomeLine, OutcomeText, RemedyButton, StepSentences } from '../../step/narrator.ts';
 import type { NarratedRun } from '../../step/run.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import { sentenceOf } from '../../text/references.ts';
+import { type Caption, choose } from '../choose/choose.ts';
+import { SCENE_POLICY } from '../choose/policies.ts';
 import type { Claim } from '../claims/claim.ts';
+import { keyStepFindings } from '../find/key-steps.ts';
 import type { Line } from '../find/lines.ts';
 import { isBrief } from '../find/range.ts';
 import type { Outcome, SettledState } from '../range/outcome.ts';
@@ -20,7 +23,17 @@ export interface SceneText {
 
 export function sceneText(run: NarratedRun, outcome: Outcome, text: Catalogue): SceneText {
   const words = new Words(run, text);
-  const { headline, reason, further } = captionOf(run, outcome, words);
+  return captionText(captionOf(run, outcome, words), words);
+}
+
+/** Tells a scene of an etcd cluster. Returns undefined if nothing has happened in it. */
+export function keyStepText(run: NarratedRun, from: FrameNumber, to: FrameNumber, text: Catalogue): SceneText | undefined {
+  const words = new Words(run, text);
+  const findings = keyStepFindings(run, from, to);
+  return findings && captionText(choose(findings, SCENE_POLICY, words), words);
+}
+
+function captionText({ headline, reason, further }: Caption, words: Words): SceneText {
   return { headline: words.headline(headline).text, reason: words.plain(reason), furtherNews: words.plain(further) };
 }
 

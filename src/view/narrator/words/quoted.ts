@@ -4,6 +4,7 @@ import { electionFailureText } from '../../step/elections/failed-election.ts';
 import { harmSentence } from '../../step/harm.ts';
 import type { NarratedRun } from '../../step/run.ts';
 import { keyEventSentences, stepClauses } from '../../step/step-text.ts';
+import { expectedText } from '../../step/violation-text.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Claim, ClaimOf } from '../claims/claim.ts';
 import type { QuotedFacts } from '../claims/quoted.ts';
@@ -12,8 +13,10 @@ type Quote<Facts> = (claim: Facts, text: Catalogue, run: NarratedRun) => string 
 
 const QUOTES: { readonly [Type in keyof QuotedFacts]: Quote<QuotedFacts[Type]> } = {
   harm: ({ violation }, text, run) => harmSentence(text, violation, run.frame(violation.frame)),
+  excuse: ({ violation }, text, run) => expectedText(text, run.frame(violation.frame), violation),
   step: ({ step, part }, text, run) => {
     const clauses = stepClauses(run, run.keyEvents().at(step)?.decision ?? step, text);
+    if (part === 'cause') return clauses.result && (clauses.cause ?? clauses.what);
     return part === 'headline' ? (clauses.result ?? keyEventSentences(run, step, text).headline) : clauses[part];
   },
   'took-snapshot': ({ node, index }, { events }) => events.snapshotTaken(node, index),

@@ -1,5 +1,6 @@
 /** Sample claims of every type. A new type gets the common facts, and needs a row in `VARIANTS` only for its other wordings. */
 import { entryAt } from '#sim';
+import { EVENT_TABLE, FACT_TABLE } from '../../summary/fact-table.ts';
 import { NARRATOR_EN } from '../../text/en/narrator/narrator.ts';
 import { ABSENCES } from '../claims/followers.ts';
 import { led } from '../range/staging.testkit.ts';
@@ -20,13 +21,24 @@ const LEADERS = [
 const PART = { node: 2, term: 2, count: 5, from: 3, to: 4, isConflict: true };
 const COMMITTED = { type: 'verdict', requests: [WRITE], verdict: 'committed' };
 const REFUSALS = [
-  ...['not-running', 'no-leader', 'not-leader', 'transferring', 'over-limit', 'other', 'change-pending', 'still-joint', 'not-joint'],
+  ...[
+    'not-running',
+    'no-leader',
+    'not-leader',
+    'transferring',
+    'over-limit',
+    'not-member',
+    'other',
+    'change-pending',
+    'still-joint',
+    'not-joint',
+  ],
   ...['new-leader', 'impossible', 'learner', 'already-leader', 'replaced', 'not-voter', 'timed-out', 'target-not-running'],
   ...['target-behind', 'other-winner', 'own-election'],
 ];
 
 const COMMON = {
-  ...{ node: 1, leader: 2, follower: 3, sender: 3, candidate: 3, winner: 4, to: 2, deaf: 5 },
+  ...{ node: 1, leader: 2, follower: 3, sender: 3, candidate: 3, winner: 4, to: 2 },
   ...{
     nodes: [2, 3],
     rivals: [2],
@@ -52,7 +64,81 @@ const LAGS = [
   ...['slow-link', 'lossy-link', 'slow-disk'].map((type) => [PART, { ...PART, node: 3 }].map((part) => ({ ...part, cause: { type } }))),
 ];
 
+const confOf = (voters, others) => ({ voters, votersOutgoing: [], learners: [], ...others });
+const [THREE, IN_JOINT] = [confOf([1, 2, 3]), confOf([2, 3, 4], { votersOutgoing: [1, 2, 3] })];
+const FACT = {
+  candidate: 4,
+  from: 4,
+  reason: 'learner',
+  index: 4,
+  first: 3,
+  op: PUT,
+  setAside: [],
+  compactedTo: 3,
+  snapshot: { index: 0 },
+};
+const FAILURES = [
+  ...[
+    'flush-failed',
+    'disk-full',
+    'log-damaged',
+    'foreign-disk',
+    'snapshot-unreadable',
+    'program-failed',
+    'member-removed',
+    'cannot-join',
+  ].map((code) => ({ code })),
+  ...['tocommit(4) is out of range', 'other'].map((detail) => ({ code: 'assumption-broken', detail })),
+];
+const arrivalsOf = (arrival, type) => ({ arrival, subject: { flight: { message: { type, from: 1 } } } });
+const NOTES = {
+  Stopped: [
+    ...FAILURES.map((failure) => ({ subject: { failure } })),
+    ...['isRestart', 'isAgain'].map((flag) => ({ subject: { failure: FAILURES[1] }, [flag]: true })),
+  ],
+  Recovered: [{ subject: FACT }, { subject: { ...FACT, setAside: ['snapshot'] } }],
+  deliver: [...['stand-in', 'effective', 'idle'].map((arrival) => arrivalsOf(arrival, 'MsgApp')), arrivalsOf('idle', 'MsgVoteResp')],
+};
+const OF_ONE_NODE = ['Unpromotable', 'HupIgnored'];
+const NOTE_KINDS = Object.entries({ ...FACT_TABLE, ...EVENT_TABLE }).flatMap(([kind, row]) => (typeof row === 'string' ? [] : kind));
+
+/** Each kind of note is sampled for none, for one, and for several. */
+function notesOf(kind) {
+  const some = (NOTES[kind] ?? [{ subject: FACT }]).flatMap((note) =>
+    (OF_ONE_NODE.includes(kind) ? [[2]] : [[2], [2, 3]]).map((nodes) => nodes.map((node) => ({ ...note, node }))),
+  );
+  return [[], ...some].map((parts) => ({ kind, parts }));
+}
+
 const VARIANTS = {
+  configuration: [
+    ...[confOf([1, 2, 3, 4]), confOf([1], { learners: [2] }), confOf([1, 2, 3], { learners: [4] }), IN_JOINT, THREE].map((after) => ({
+      after,
+    })),
+    { after: THREE, count: 2 },
+    { after: confOf([1, 4, 5]), wasJoint: true },
+    { before: IN_JOINT, after: confOf([2, 3, 4]) },
+  ].map((facts) => ({ before: THREE, count: 1, ...facts })),
+  'joint-blocked': both('isNew').map((facts) => ({ ...facts, half: HALF })),
+  'change-repeated': [{ request: REMOVAL }],
+  unaware: ['deposes', 'ignored', 'none'].flatMap((effect) => [{ effect }, { effect, nodes: [3] }]),
+  retried: [
+    ...['lost', 'down', 'paused', 'unanswered'].map((type) => ({ nodes: [3], cause: { type, node: 2 } })),
+    { cause: { type: 'refused', refusal: { node: 2, reason: 'no-leader' } } },
+  ],
+  repeated: [{ indexes: [4], isRetry: true }, { indexes: [4] }, { indexes: [4, 5] }],
+  'read-served': [
+    ...['local', 'lease', 'read-index'].flatMap((way) => [1, 2].map((leader) => ({ service: { way, node: 1, leader } }))),
+    { service: { node: 1 }, isRaftexample: true },
+  ],
+  'read-waited': ['commit', 'apply'].flatMap((waitsFor) => both('isOver').map((facts) => ({ ...facts, waitsFor }))),
+  'read-was-earlier': [{ write: WRITE, value: '0' }],
+  notes: [...NOTE_KINDS.flatMap(notesOf), { ...notesOf('SnapshotTaken')[1], isEarlier: true }],
+  'disjoint-majorities': [undefined, 4].map((index) => ({ index, other: 1, majority: [1, 2], votes: [3, 4, 5] })),
+  'voted-for-both': [{ winners: [2, 3] }],
+  'voted-despite-entry': both('isOlderTerm'),
+  'read-outdated': both('hasLease').map((facts) => ({ ...facts, other: 2, readIndex: 2 })),
+  'logged-twice': both('isRetry'),
   verdict: [
     ...each('verdict', ['committed', 'unconfirmed', 'uncommitted', 'doomed', 'discarded', 'refused', 'mismatch']),
     ...['waiting', 'unanswered'].map((verdict) => ({ verdict, requests: [READ] })),
@@ -61,7 +147,7 @@ const VARIANTS = {
   ],
   'read-returned': [{ request: READ }, { request: READ, value: null, isStale: true }],
   'write-lost': both('isAcknowledged'),
-  'committed-by': each('majority', [[], [1, 3]]),
+  'committed-by': [...each('majority', [[], [1, 3]]), { isJoint: true }],
   'copies-resent': [{ wereDropped: true }, { entry: undefined, nodes: [2] }],
   'forwarding-lost': both('wasDown'),
   replaced: each('entry', [ENTRY, { ...ENTRY, data: undefined }]),
@@ -74,11 +160,11 @@ const VARIANTS = {
   wins: [{}, { lastTerm: 3 }, { parts: [PART, PART, PART] }],
   stayed: both('wereCandidates'),
   'late-votes': each('slowness', [undefined, 'latency', 'disks']),
-  'timed-out': each('cause', ['cut', 'dropped', 'lost', 'held', 'late', 'slow-disk']),
+  'timed-out': each('cause', ['cut', 'dropped', 'lost', 'held', 'late', 'behind-snapshot', 'slow-disk', 'clock-skew']),
   'heard-nothing': both('isLatest'),
   'leader-stopped': both('isDiskFull'),
   'requests-dropped': [{ areAll: true }, { isPreVote: true }],
-  'will-fall': both('isCertain'),
+  'will-fall': [{ deaf: [5], isCertain: true }, { deaf: [1, 5] }],
   'deposed-again': each('deaf', [[5], [1, 5], [1, 4, 5]]),
   'leaders-listed': each('leaders', [LEADERS, LEADERS.slice(0, 1), []]),
   'leaders-counted': [{ first: LEADERS[0], last: LEADERS[1] }],
@@ -94,16 +180,15 @@ const VARIANTS = {
   acknowledgers: each('reached', [[HALF], JOINT]),
   absent: [{ absences: ABSENCES.map((cause) => ({ cause, nodes: [3] })) }],
   'not-needed': [{ absences: ABSENCES.map((cause) => ({ cause, nodes: [3, 4] })) }],
-  stopped: [undefined, 'flush-failed', 'disk-full'].map((cause) => ({ parts: [{ ...PART, cause }] })),
   members: each('learners', [[], [4]]),
   statement: each('statement', [
     ...['no-running-leader', 'no-node-leads', 'majority-down', 'majority-cut', 'not-started', 'joint', 'interrupted', 'no-election'],
     ...['no-vote-left', 'no-commit', 'lacks-acknowledgements', 'leader-stays', 'old-heartbeats-ignored', 'heartbeat-helps'],
-    ...['write-commits', 'write-replaces', 'write-confirms'],
+    ...['write-commits', 'write-replaces', 'write-confirms', 'between-leaders'],
   ]),
   rule: each('rule', [
     ...['one-vote', 'better-log', 'needs-timeout', 'awaits-timeout', 'stale-until', 'own-term-only', 'joint-stays', 'sends-entries'],
-    'sends-snapshot',
+    ...['sends-snapshot', 'commit-beyond-log'],
   ]),
   'no-winner': both('isSplit'),
   votes: each('votes', [
@@ -115,7 +200,11 @@ const VARIANTS = {
   divided: [[], [[1, 2], [3]]].map((sides) => ({ sides, voters: [HALF] })),
   healthy: both('hasSteadyWrites'),
   'entry-uncommitted': each('write', [undefined, ENTRY]),
-  lag: ['down', 'paused', 'cut', 'unsent', 'unknown'].map((cause) => ({ cause, lacksEntries: cause !== 'unsent' })),
+  lag: ['down', 'paused', 'cut', 'unsent', 'unknown'].map((cause) => ({
+    cause,
+    lacksEntries: cause !== 'unsent',
+    first: cause === 'down' ? 2 : 4,
+  })),
   service: each('service', ['serving', 'no-leader', 'no-majority']),
   violated: both('isExpected').map((facts) => ({ ...facts, properties: ['fresh-reads'] })),
   fault: each('fault', [
@@ -127,6 +216,7 @@ const VARIANTS = {
   remedy: ['commit', 'stepDown', 'catchUp'].map((goal) => ({ goal, repair: { restart: [2], resume: [], heals: true } })),
   leadership: each('leadership', LEADERS),
   status: each('status', ['running', 'paused', 'down', 'stopped']),
+  'first-attempt': both('wasRetried'),
   'not-requested': both('isRepeat'),
   'refused-before-win': [undefined, 2].map((term) => ({ term, refusal: { ...COMMITTED, verdict: 'refused' } })),
   'leader-with-writes': [{ leader: { type: 'leads', node: 1 }, writes: { type: 'steady-count', acknowledged: 4, missed: 0 } }],

@@ -1,6 +1,6 @@
 /** Puts claims into words. This folder is the only part of the narrator's path from frames to words that sees a catalogue. */
 import { lettersOf } from '../../drawing/index.ts';
-import { commandName, onOneLine } from '../../log/cell-text.ts';
+import { onOneLine, writeName } from '../../log/cell-text.ts';
 import { linkName } from '../../step/command-label.ts';
 import { writeIn } from '../../step/entry-names.ts';
 import { requestLabel } from '../../step/request-label.ts';
@@ -29,6 +29,7 @@ export class Words implements Ruler {
     this.own = text.narrator ?? NARRATOR_EN;
     this.#names = {
       request: (request) => this.#requestName(request),
+      op: (op) => this.#requestName({ kind: { type: 'write', op } }),
       write: (entry) => writeIn(entry, text),
       message: text.messageName,
       property: (property) => text.screen.property[property],
@@ -80,13 +81,13 @@ export class Words implements Ruler {
     return word(claim, this.#names);
   }
 
-  #requestName({ kind }: Request): string {
+  #requestName({ kind }: Pick<Request, 'kind'>): string {
     const { name } = this.own;
     if (kind.type === 'transfer') return name.transfer(kind.to);
-    if (kind.type === 'change') return kind.demotes ? name.demotion(kind.demotes) : name.change(kind.changes);
+    if (kind.type === 'change') return kind.roleChange ? name[kind.roleChange.type](kind.roleChange.node) : name.change(kind.changes);
     const { op } = kind;
     if (op.type === 'get' || op.type === 'delete') return name[op.type](onOneLine(op.key));
-    return commandName(this.#text, { ...op, type: 'put' });
+    return writeName(this.#text, op);
   }
 }
 

@@ -26,7 +26,7 @@ const REFUSED_SNAPSHOT = {
   'not-member': 'its configuration does not include this node',
   'log-matches': 'the log already has all its entries',
 };
-const UNPROMOTABLE = {
+export const UNPROMOTABLE = {
   'not-member': 'it is not a voter',
   learner: 'it is a learner',
   'snapshot-pending': 'a snapshot is still being restored',

@@ -20,7 +20,7 @@ const REFUSED_CHANGE = {
   'not-joint': '集群不处于联合共识',
 };
 const REFUSED_SNAPSHOT = { 'not-newer': '它不比本地状态新', 'not-member': '其配置不包含该节点', 'log-matches': '日志中已有其全部条目' };
-const UNPROMOTABLE = { 'not-member': '它不是投票成员', learner: '它是学习者', 'snapshot-pending': '快照尚未恢复完' };
+export const UNPROMOTABLE = { 'not-member': '它不是投票成员', learner: '它是学习者', 'snapshot-pending': '快照尚未恢复完' };
 
 const ELECTIONS = {
   SwitchedConfig: ({ config }) => `当前配置：${members(config)}。`,

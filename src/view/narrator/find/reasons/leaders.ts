@@ -1,13 +1,14 @@
 /** The reasons of scenes whose subject is a leader that has stepped down or has stayed. */
+import type { AnyFact } from '#node';
 import type { NodeId, Term } from '#raft';
-import { entryAt, isRunning, leaderOf, type NodeView } from '#sim';
+import { entryAt, isRunning, lastIndexOf, leaderOf, type NodeView, nodeOf } from '#sim';
 import { couldReachMajority } from '../../../step/elections/failed-election.ts';
 import { holdsWrite } from '../../../step/entry-names.ts';
 import { carriesEntry } from '../../../step/replication/resent.ts';
 import type { Leadership } from '../../../summary/facts.ts';
 import type { Loss } from '../../../summary/losses.ts';
 import { leadersUpTo, lossesBetween } from '../../../summary/summary.ts';
-import type { Candidate, Claim } from '../../claims/claim.ts';
+import { type Candidate, type Claim, found } from '../../claims/claim.ts';
 import { acknowledgersOf } from '../../range/leader-states.ts';
 import type { SceneScope } from '../news.ts';
 import { isSound } from '../range.ts';
@@ -19,7 +20,14 @@ import { resentCopies } from './lost-messages.ts';
 import { stalledFollower } from './stalled.ts';
 
 export function stepDownReason(scope: SceneScope, leadership: Leadership): Reason {
-  return twoSentences(fallClaim(fallIn(scope, leadership)), [stepDown(scope, leadership)]);
+  const [first, ...seconds] = found(fallClaim(fallIn(scope, leadership)), stepDown(scope, leadership), keptTail(scope, leadership));
+  return twoSentences(first, seconds);
+}
+
+/** The paper's leader appends no entry by itself, so its heartbeats leave the uncommitted entries of its predecessor alone. */
+function keptTail({ state, frame }: SceneScope, { node }: Leadership): Candidate {
+  if (state?.type !== 'extra-entry' || state.holder.id !== node || state.index <= lastIndexOf(state.leader.log)) return undefined;
+  return nodeOf(frame.nodes, node)?.lead === state.leader.id ? { type: 'keeps-tail', node, index: state.index } : undefined;
 }
 
 /** Gives the recorded cause of a step-down. */
@@ -42,7 +50,13 @@ export function stepDown({ run, to }: SceneScope, { node, end }: Leadership): Ca
 export function leaderReason(scope: SceneScope, rivals: readonly NodeId[]): Reason {
   const leader = leaderOf(scope.frame);
   if (!isRunning(leader)) return interruption(scope);
-  return interruption(scope) ?? deniedRival(scope, rivals) ?? harmlessDrop(scope, leader) ?? countOfVoters(scope, leader);
+  return (
+    interruption(scope) ??
+    deniedRival(scope, rivals) ??
+    ignoredRival(scope, leader, rivals) ??
+    harmlessDrop(scope, leader) ??
+    countOfVoters(scope, leader)
+  );
 }
 
 /** Steady writes need no explanation unless a voter is absent. */
@@ -91,6 +105,14 @@ function replacingTerm({ run, to }: SceneScope, { health, state, term }: NodeVie
 function deniedRival({ run, summary }: SceneScope, rivals: readonly NodeId[]): Candidate {
   const denied = summary.campaigns.find((lost) => rivals.includes(lost.node) && lost.denial !== undefined && couldReachMajority(run, lost));
   return denied && { type: 'campaigned', campaigns: denied };
+}
+
+function ignoredRival({ run, from, to }: SceneScope, leader: NodeView, [node, another]: readonly NodeId[]): Candidate {
+  if (node === undefined || another !== undefined) return undefined;
+  const ignoresIt = (fact: AnyFact): boolean => fact.type === 'VoteIgnored' && fact.candidate === node;
+  for (let step = to; step > from; step -= 1)
+    if (run.frame(step).facts.some(ignoresIt)) return { type: 'rival-ignored', node, leader: leader.id };
+  return undefined;
 }
 
 /** Explains why messages of the leader that the user has dropped started no election. */

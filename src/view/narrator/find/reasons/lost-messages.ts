@@ -4,14 +4,20 @@ import { entryAt, type Flight, type FrameNumber, lastAtMost, nodeOf } from '#sim
 import { carriesEntry } from '../../../step/replication/resent.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
 import { type Loss, wasDropped } from '../../../summary/losses.ts';
-import { lossesBetween } from '../../../summary/summary.ts';
+import { lossesBetween, notesOf } from '../../../summary/summary.ts';
 import type { Candidate } from '../../claims/claim.ts';
 import type { SceneScope } from '../news.ts';
 
-/** Returns the lost messages that carried the request's entry. */
+/** Returns the lost messages that carried the request's entry, except those for which a duplicate has stood in. */
 export function lostCopiesOf({ run, to }: SceneScope, { entry, appended }: RequestFate): readonly Loss[] {
   if (entry === undefined || appended === undefined) return [];
-  return lossesBetween(run, appended.frame - 1, to).filter(({ flight }) => carriesEntry(flight.message, entry));
+  const notes = notesOf(run, to).between(appended.frame, to);
+  const replaced = notes.flatMap(({ subject, arrival }) =>
+    subject.type === 'deliver' && arrival === 'stand-in' ? subject.flight.copyOf : [],
+  );
+  return lossesBetween(run, appended.frame - 1, to).filter(
+    ({ flight }) => carriesEntry(flight.message, entry) && !replaced.includes(flight.id),
+  );
 }
 
 /** Names the nodes that got the entry from a later message, after their copy was lost. `named` is needed if no other claim names the write. */

@@ -1,11 +1,14 @@
 /** The reasons of scenes whose subject is a read. */
+import type { NodeId } from '#raft';
 import { type Frame, isRunning, type NodeView, Reach, waitsForSnapshot } from '#sim';
 import { onOneLine } from '../../../log/cell-text.ts';
+import { configurationOf, isVoter } from '../../../network/reach.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
 import { summarize } from '../../../summary/summary.ts';
 import type { Candidate, Claim } from '../../claims/claim.ts';
 import type { SceneScope } from '../news.ts';
 import { isSound } from '../range.ts';
+import { historyOf, served } from '../request-history.ts';
 import { absentVoters } from './absent-voters.ts';
 import { interruption, type Reason, twoSentences } from './choices.ts';
 import { replacedLeader } from './leaders.ts';
@@ -16,14 +19,20 @@ import { howCommitted } from './writes.ts';
 const READ_WAITS: Claim = { type: 'rule-at-work', rule: 'readWaits' };
 
 export function servedReadReason(scope: SceneScope, fate: RequestFate): Reason {
+  const [first, ...others] = historyOf(scope, fate);
+  if (first !== undefined) return twoSentences(first, first.type === 'retried' ? [...others, served(scope, fate)] : others);
   if (!isSound(scope)) return undefined;
-  return neverWritten(scope, fate) ?? confirmation(scope, fate) ?? howCommitted(scope, fate);
+  const service = fate.answered?.service;
+  const confirmation = service?.way === 'read-index' && service.leader === fate.node ? READ_WAITS : served(scope, fate);
+  return neverWritten(scope, fate) ?? confirmation ?? howCommitted(scope, fate);
 }
 
 export function unservedReadReason(scope: SceneScope, fate: RequestFate): Reason {
   const lost = crashOfItsNode(fate) ?? lostForwarding(scope, fate);
   if (lost !== undefined) return lost;
   const leader = leaderWithoutConfirmation(scope, fate);
+  const wait = leader === undefined ? historyOf(scope, fate).at(-1) : undefined;
+  if (wait !== undefined) return twoSentences(wait, [wait.type === 'read-waited' ? outsider(scope, wait.node) : undefined]);
   if (leader === undefined) return lateVotes(scope) ?? interruption(scope);
   const waits = isSound(scope) ? READ_WAITS : undefined;
   const others = scope.frame.nodes.filter((node) => !isRunning(node) || !waitsForSnapshot(scope.frame, leader, node));
@@ -40,16 +49,9 @@ function neverWritten({ run }: SceneScope, { kind, answered, frame: asked }: Req
   return isInTable || wasWritten ? undefined : { type: 'never-written', key: onOneLine(key) };
 }
 
-function confirmation(scope: SceneScope, fate: RequestFate): Candidate {
-  const { run } = scope;
-  if (run.setup().leaseReads) return undefined;
-  const call = callOf(scope, fate);
-  for (let step = fate.answered?.frame ?? 0; step >= fate.frame; step -= 1) {
-    const leader = run.frame(step).nodes.find(({ reads = [] }) => reads.some((read) => read.call === call && read.waitsFor === 'majority'));
-    if (leader === undefined) continue;
-    return leader.id === fate.node ? READ_WAITS : { type: 'read-confirmed', node: fate.node, leader: leader.id };
-  }
-  return undefined;
+function outsider({ frame }: SceneScope, node: NodeId): Candidate {
+  const conf = configurationOf(frame);
+  return isVoter(conf, node) || conf.learners.includes(node) ? undefined : { type: 'not-yet-member', node };
 }
 
 function crashOfItsNode(fate: RequestFate): Candidate {

@@ -6,12 +6,14 @@
  */
 import { isRunning, leaderOf } from '#sim';
 import type { Leadership } from '../../../summary/facts.ts';
+import { hasLostEntries } from '../../../text/claim-parts.ts';
 import type { Explanation } from '../../choose/choose.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { isStaged, repairs } from '../followers.ts';
 import { churnIn, impasseIn, reasonOfImpasse, threatToLeader } from '../liveness.ts';
 import type { RequestGroup, SceneScope } from '../news.ts';
 import { isSound, MANY } from '../range.ts';
+import { rule } from '../state.ts';
 import { choicesOf, type Reason } from './choices.ts';
 import { countOfVoters, leaderReason, steadyWritesReason, stepDownReason } from './leaders.ts';
 import { noLeaderReason } from './no-leader.ts';
@@ -51,7 +53,8 @@ function groupOf({ groups }: SceneScope, { role, about }: Claim): RequestGroup |
 
 /** Says why leaders do not last. A threat to one leader is a reason only under a headline about leaders. */
 function unrestReason(scope: SceneScope, { role }: Claim): Reason {
-  if (!isSound(scope) || scope.scene?.isInterrupted || role === 'own-result' || role === undefined) return undefined;
+  if (!isSound(scope) || role === 'own-result' || role === undefined) return undefined;
+  if (scope.scene?.isInterrupted) return role === 'many-leaders' ? churnIn(scope) : undefined;
   const isAboutLeaders = ['takeover', 'many-leaders', 'leader', 'stayed', 'leader-with-writes', 'leaderless', 'state'].includes(role);
   const churn = isAboutLeaders || role === 'step-down' || scope.summary.leaders.length > MANY ? churnIn(scope) : undefined;
   return churn ?? (isAboutLeaders ? threatToLeader(scope) : undefined);
@@ -97,8 +100,12 @@ function changeReason(scope: SceneScope, change: Claim): Reason {
   const leader = leaderOf(scope.frame);
   if (change.type === 'behind') return stalledFollower(scope, (id) => change.parts.some(({ node }) => node === id));
   if (change.covers?.includes('service') && isRunning(leader)) return countOfVoters(scope, leader);
-  const concernsVoters = change.type === 'stopped' || change.type === 'members' || change.covers?.includes('no-majority');
-  return concernsVoters ? (unrestReason(scope, { ...change, role: 'leader' }) ?? leaderReason(scope, [])) : undefined;
+  const stop = change.type === 'notes' ? change.parts.map(({ subject }) => subject).find((fact) => fact.type === 'Stopped') : undefined;
+  if (stop !== undefined && hasLostEntries(stop.failure)) return rule('commit-beyond-log');
+  if (stop === undefined && !change.covers?.includes('no-majority')) return undefined;
+  const reason = unrestReason(scope, { ...change, role: 'leader' }) ?? leaderReason(scope, []);
+  // The headline has named the node that has stopped, so the count needs no list of the absent ones.
+  return stop === undefined ? reason : choicesOf(reason).slice(-1);
 }
 
 function requestReason(scope: SceneScope, { status, requests, latest }: RequestGroup): Reason {
@@ -106,6 +113,7 @@ function requestReason(scope: SceneScope, { status, requests, latest }: RequestG
   const waitsLikeWrite = latest.kind.type !== 'read' || (latest.entry !== undefined && latest.committed === undefined);
   switch (status) {
     case 'done':
+    case 'stale':
     case 'unconfirmed':
       return latest.kind.type === 'read' ? servedReadReason(scope, latest) : committedReason(scope, requests);
     case 'open':
@@ -119,7 +127,6 @@ function requestReason(scope: SceneScope, { status, requests, latest }: RequestG
       return refusedReason(scope, latest);
     // The headline of a failed comparison says it all. The others come with a violation, which has its own text.
     case 'mismatch':
-    case 'stale':
     case 'lost':
     case 'missed':
       return undefined;

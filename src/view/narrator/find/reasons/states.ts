@@ -6,6 +6,7 @@ import type { CatchUp } from '../../../summary/facts.ts';
 import { type Candidate, found } from '../../claims/claim.ts';
 import type { SceneScope } from '../news.ts';
 import { isSound } from '../range.ts';
+import { outrunFollower } from '../snapshots.ts';
 import { dividedVoters, rule, stateClaims } from '../state.ts';
 import { interruption, type Reason, twoSentences } from './choices.ts';
 import { countOfVoters, replacedLeader } from './leaders.ts';
@@ -13,7 +14,9 @@ import { stalledFollower } from './stalled.ts';
 import { unneededSnapshot } from './unneeded-snapshot.ts';
 
 export function catchUpReason(scope: SceneScope, catchUp: CatchUp): Reason {
-  if (catchUp === 'behind') return stalledFollower(scope, (id) => isBehind(scope, id)) ?? interruption(scope) ?? lagOfReturnedNodes(scope);
+  const isConcerned = (id: NodeId): boolean => isBehind(scope, id);
+  if (catchUp === 'behind')
+    return outrunFollower(scope, isConcerned) ?? stalledFollower(scope, isConcerned) ?? interruption(scope) ?? lagOfReturnedNodes(scope);
   if (!isSound(scope)) return undefined;
   return catchUp === 'entries' ? (unneededSnapshot(scope) ?? rule('sends-entries')) : rule('sends-snapshot');
 }

@@ -17,4 +17,4 @@ export const oneOf = (ids: readonly NodeId[]): string =>
 export const duration = (micros: VirtualTime): string =>
   micros < 1_000_000 ? `${Math.round(micros / 1_000)} ms` : `${Math.round(micros / 100_000) / 10} s`;
 /** A user's key keeps its case. */
-export const opening = (clause: string): string => clause.replace(/^(?:the|nodes?) /, withCapital);
+export const opening = (clause: string): string => clause.replace(/^(?:the|nodes?|entry|one) /, withCapital);

@@ -14,7 +14,10 @@ export const COMPARISONS_EN: Clauses<ComparisonFacts> = {
       ? `${ref.Node(node)} still leads term ${term}`
       : `The leader of term ${term}, ${ref.node(node)}, ${end.cause === 'removed' ? 'is ' : ''}${ENDS[end.cause](end)}`,
   'win-count': ({ count }) => winCount(count),
-  status: ({ node, status }) => `${ref.Node(node)} ${status === 'stopped' ? 'has' : 'is'} ${status}`,
+  term: ({ nodes, term }) => `${some(nodes)} ${verb(nodes, 'is', 'are')} in term ${term}`,
+  'first-attempt': ({ request, wasRetried }, names) =>
+    `${names.request(request)} ${wasRetried ? 'was not retried' : 'is not in the log twice'}`,
+  status: ({ nodes, status }) => `${some(nodes)} ${status === 'stopped' ? verb(nodes, 'has', 'have') : verb(nodes, 'is', 'are')} ${status}`,
   'has-committed': ({ nodes }) => `${some(nodes)} ${verb(nodes, 'has', 'have')} every committed entry`,
   'kept-up': ({ nodes }) => `${some(nodes)} did not fall far behind`,
   'no-snapshot': ({ nodes }) => `${some(nodes)} installed no snapshot`,

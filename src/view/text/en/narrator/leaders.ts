@@ -14,6 +14,8 @@ const SILENCES: Readonly<Record<SilenceCause, (leader: string) => string>> = {
   lost: (leader) => `the heartbeats from ${leader} were lost`,
   held: (leader) => `the heartbeats from ${leader} were held`,
   late: (leader) => `the heartbeats from ${leader} were late`,
+  'behind-snapshot': (leader) => `the heartbeats from ${leader} waited behind a snapshot`,
+  'clock-skew': (leader) => `its clock runs faster than ${leader}’s`,
   'slow-disk': (leader) => `${leader}’s slow disk stalled its heartbeats`,
 };
 
@@ -87,8 +89,8 @@ export const LEADERS_EN: Clauses<LeaderFacts> = {
 
   'will-fall': ({ leader, deaf, isCertain }) =>
     isCertain
-      ? `${ref.Node(leader)} will not last: ${ref.node(deaf)} cannot hear it, times out, and forces an election`
-      : `${ref.Node(leader)} may not last: ${ref.node(deaf)} cannot hear it, and can force an election`,
+      ? `${ref.Node(leader)} will not last: ${some(deaf)} cannot hear it, ${verb(deaf, 'times out, and forces', 'time out, and force')} an election`
+      : `${ref.Node(leader)} may not last: ${some(deaf)} cannot hear it, and can force an election`,
   duel: ({ nodes }) => `${some(nodes)} cannot hear each other, so each times out and deposes the other`,
   'deposed-again': ({ deaf }) => `Again and again, ${oneOf(deaf)} cannot hear the leader, times out, and forces an election`,
 

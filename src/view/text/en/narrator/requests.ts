@@ -30,6 +30,7 @@ const REFUSALS: Readonly<Record<RefusalReason, (node: string) => string>> = {
   'not-leader': (node) => `${node} was not the leader`,
   transferring: (node) => `${node} was transferring its leadership`,
   'over-limit': (node) => `${node} had too many uncommitted bytes`,
+  'not-member': (node) => `${node} was no longer a member`,
   other: (node) => `${node} did not take it`,
   'change-pending': () => 'an earlier change was pending',
   'still-joint': () => 'the configuration was still joint',
@@ -83,8 +84,10 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   'steady-acknowledged': ({ count }) => `${wereCounted(count, 'steady write')} acknowledged`,
   'steady-discarded': ({ count }) => `${wereCounted(count, 'uncommitted write')} discarded`,
 
-  'committed-by': ({ request, node, majority: ids }, names) =>
-    `${ref.Node(node)} committed ${names.request(request)} once a majority${ids.length === 0 ? '' : `, ${some(ids)},`} had stored it`,
+  'committed-by': ({ request, node, majority: ids, isJoint }, names) => {
+    const majorities = isJoint ? 'majorities of the old and of the new voters' : 'a majority';
+    return `${ref.Node(node)} committed ${names.request(request)} once ${majorities}${ids.length === 0 ? '' : `, ${some(ids)},`} had stored it`;
+  },
   inherited: ({ request, node }, names) =>
     `${ref.Node(node)} had ${names.request(request)} when it won, and committed it along with an entry of its own term`,
   forwarded: ({ request, node, leader }, names) => `${ref.Node(node)} forwarded ${names.request(request)} to ${ref.node(leader)}`,
@@ -122,8 +125,6 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   },
 
   'never-written': ({ key }) => `No write to ${key} had been committed before the read`,
-  'read-confirmed': ({ node, leader }) =>
-    `${ref.Node(node)} first asked ${ref.node(leader)}, which confirmed with a majority that it was still the leader`,
 
   'fate-asked': ({ node }) => `Sent to ${ref.node(node)}`,
   'fate-committed': ({ node, response }) => `Committed by ${ref.node(node)}${RESPONSES[response]}`,

@@ -21,6 +21,7 @@ const STATEMENTS: Readonly<Record<Statement, string>> = {
   'majority-cut': 'No leader: no node reaches a majority',
   'not-started': 'The nodes have not yet loaded their configuration',
   joint: 'The membership change waits in joint consensus',
+  'between-leaders': 'No leader can commit until the next election is won',
   interrupted: 'The next command came before the outcome was certain',
   'no-election': 'No election can succeed',
   'no-vote-left': 'No other vote is in flight, so a node must time out again',
@@ -43,6 +44,7 @@ const RULES: Readonly<Record<Rule, string>> = {
   'own-term-only': 'A leader commits older entries only along with one from its own term',
   'joint-stays': 'Every decision needs both majorities, until a further change leaves the joint configuration',
   'sends-entries': 'A leader sends each follower the entries that it lacks',
+  'commit-beyond-log': 'A node stops if the commit index that the leader sends it lies beyond the end of its log',
   'sends-snapshot': 'A leader sends a snapshot when its log no longer has the entries that it needs to send',
 };
 
@@ -135,9 +137,9 @@ export const STATE_EN: Clauses<StateFacts> = {
     `${some(nodes)} ${verb(nodes, 'keeps', 'keep')} an ${refer('entry', [index], `entry at index ${index}`)} that the leader lacks`,
   'extra-stays': ({ index }) => `The entry is not committed, and stays until a leader sends another entry for index ${index}`,
   'followers-behind': ({ leader, nodes }) => `${ref.Node(leader)} leads, and ${some(nodes)} ${verb(nodes, 'is', 'are')} behind`,
-  lag: ({ nodes, cause, lacksEntries, commit }) => {
+  lag: ({ nodes, cause, lacksEntries, first, commit }) => {
     const lack = lacksEntries
-      ? `${verb(nodes, 'lacks', 'lack')} the committed ${ref.entry(commit)}`
+      ? `${verb(nodes, 'lacks', 'lack')} the committed ${first < commit ? `entries ${first} to ${commit}` : ref.entry(commit)}`
       : `${verb(nodes, 'has', 'have')} not learned that ${ref.entry(commit)} is committed`;
     return cause === 'unknown' ? `${some(nodes)} ${lack}` : `${some(nodes)} ${verb(nodes, 'is', 'are')} ${LAGS[cause]} ${lack}`;
   },

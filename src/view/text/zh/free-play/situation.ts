@@ -20,6 +20,7 @@ export const SITUATION_ZH: Words<typeof SITUATION_EN> = {
   cutOff: ofNodes('与其他节点断开'),
   sides: (count) => `网络被分成 ${count} 组。`,
   healed: '网络恢复正常。',
+  askedToCampaign: (node) => `${nodes([node])} 被要求发起选举。`,
   leaderCrashes: (node) => `领导者${nodes([node])} 崩溃。`,
   atNodes: {
     crash: ofNodes('崩溃'),

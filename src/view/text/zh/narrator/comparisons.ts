@@ -14,7 +14,10 @@ export const COMPARISONS_ZH: Clauses<ComparisonFacts> = {
   leadership: ({ leadership: { node, term, end } }) =>
     end === undefined ? `${ref.node(node)} 仍是任期 ${term} 的领导者` : `任期 ${term} 的领导者${ref.node(node)} ${ENDS[end.cause](end)}`,
   'win-count': ({ count }) => winCount(count),
-  status: ({ node, status }) => `${ref.node(node)} ${STATUSES[status]}`,
+  term: ({ nodes, term }) => tight(`${some(nodes)} 处于任期 ${term}`),
+  'first-attempt': ({ request, wasRetried }, names) =>
+    tight(`${names.request(request)} ${wasRetried ? '没有被重试' : '没有在日志中重复出现'}`),
+  status: ({ nodes, status }) => tight(`${some(nodes)} ${STATUSES[status]}`),
   'has-committed': ({ nodes }) => tight(`${some(nodes)} 拥有所有已提交的条目`),
   'kept-up': ({ nodes }) => tight(`${some(nodes)} 没有落后很多`),
   'no-snapshot': ({ nodes }) => tight(`${some(nodes)} 没有安装快照`),

@@ -15,6 +15,8 @@ const SILENCES: Readonly<Record<SilenceCause, (leader: string) => string>> = {
   lost: (leader) => `${leader} 发来的心跳丢失了`,
   held: (leader) => `${leader} 发来的心跳被拦截了`,
   late: (leader) => `${leader} 发来的心跳没有及时到达`,
+  'behind-snapshot': (leader) => `${leader} 的心跳排在快照之后`,
+  'clock-skew': (leader) => `它的时钟比${leader} 的快`,
   'slow-disk': (leader) => `${leader} 的磁盘太慢，耽误了心跳`,
 };
 
@@ -84,8 +86,8 @@ export const LEADERS_ZH: Clauses<LeaderFacts> = {
 
   'will-fall': ({ leader, deaf, isCertain }) =>
     isCertain
-      ? `${ref.node(leader)} 无法长久在任：${ref.node(deaf)} 收不到它的消息，会超时并引发选举`
-      : `${ref.node(leader)} 未必能长久在任：${ref.node(deaf)} 收不到它的消息，可能引发选举`,
+      ? tight(`${ref.node(leader)} 无法长久在任：${some(deaf)} 收不到它的消息，会超时并引发选举`)
+      : tight(`${ref.node(leader)} 未必能长久在任：${some(deaf)} 收不到它的消息，可能引发选举`),
   duel: ({ nodes }) => tight(`${some(nodes)} 收不到彼此的消息，因此轮流超时，迫使对方退位`),
   'deposed-again': ({ deaf }) => tight(`${oneOf(deaf)} 一再因收不到领导者的消息而超时，并引发选举`),
 

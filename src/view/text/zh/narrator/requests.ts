@@ -28,6 +28,7 @@ const REFUSALS: Readonly<Record<RefusalReason, (node: string) => string>> = {
   'not-leader': (node) => `${node} 当时不是领导者`,
   transferring: (node) => `${node} 当时正在转移领导权`,
   'over-limit': (node) => `${node} 当时未提交的字节过多`,
+  'not-member': (node) => `${node} 已不是成员`,
   other: (node) => `${node} 没有接受它`,
   'change-pending': () => '当时还有未完成的变更',
   'still-joint': () => '当时仍处于联合配置',
@@ -72,8 +73,10 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'steady-acknowledged': ({ count }) => `${count} 次持续写入已确认`,
   'steady-discarded': ({ count }) => `${count} 次未提交的写入已被丢弃`,
 
-  'committed-by': ({ request, node, majority: ids }, names) =>
-    tight(`多数派${ids.length === 0 ? '' : `（${some(ids)}）`}存储了 ${names.request(request)} 之后，${ref.node(node)} 提交了它`),
+  'committed-by': ({ request, node, majority: ids, isJoint }, names) =>
+    tight(
+      `${isJoint ? '新旧两组投票者各自的' : ''}多数派${ids.length === 0 ? '' : `（${some(ids)}）`}存储了 ${names.request(request)} 之后，${ref.node(node)} 提交了它`,
+    ),
   inherited: ({ request, node }, names) => tight(`${ref.node(node)} 当选时已有 ${names.request(request)}，并随自己任期的条目一起提交了它`),
   forwarded: ({ request, node, leader }, names) => tight(`${ref.node(node)} 把 ${names.request(request)} 转发给了${ref.node(leader)}`),
   'copies-resent': ({ nodes, wereDropped, entry }, names) =>
@@ -107,7 +110,6 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   },
 
   'never-written': ({ key }) => tight(`在这次读取之前，没有任何对 ${key} 的写入被提交`),
-  'read-confirmed': ({ node, leader }) => `${ref.node(node)} 先询问了${ref.node(leader)}，后者向多数派确认了自己仍是领导者`,
 
   'fate-asked': ({ node }) => `已发给${ref.node(node)}`,
   'fate-committed': ({ node, response }) => `由${ref.node(node)} 提交${RESPONSES[response]}`,

@@ -21,6 +21,7 @@ const STATEMENTS: Readonly<Record<Statement, string>> = {
   'majority-cut': '没有领导者：没有节点能连通多数派',
   'not-started': '各节点尚未加载配置',
   joint: '成员变更停留在联合共识阶段',
+  'between-leaders': '在下一次选举获胜之前，没有领导者能够提交',
   interrupted: '结果尚未确定，下一条命令就到了',
   'no-election': '任何选举都无法成功',
   'no-vote-left': '没有其他选票在途中，因此需要有节点再次超时',
@@ -43,6 +44,7 @@ const RULES: Readonly<Record<Rule, string>> = {
   'own-term-only': '旧任期的条目只能随领导者当前任期的条目一并提交',
   'joint-stays': '在下一次变更退出联合配置之前，每个决定都需要两个多数派',
   'sends-entries': '领导者会把每个跟随者缺少的条目发给它',
+  'commit-beyond-log': '如果领导者发来的提交索引超出了节点日志的末尾，该节点就会停止',
   'sends-snapshot': '日志中已没有需要发送的条目时，领导者会改为发送快照',
 };
 
@@ -129,8 +131,10 @@ export const STATE_ZH: Clauses<StateFacts> = {
   'extra-entry': ({ nodes, index }) => tight(`${some(nodes)} 在${refer('entry', [index], `索引 ${index}`)} 处保留着一个领导者没有的条目`),
   'extra-stays': ({ index }) => `该条目未提交，会一直保留，直到领导者发来索引 ${index} 上的另一个条目`,
   'followers-behind': ({ leader, nodes }) => tight(`${ref.node(leader)} 是领导者，${some(nodes)} 落后`),
-  lag: ({ nodes, cause, lacksEntries, commit }) =>
-    tight(`${some(nodes)} ${LAGS[cause]}${lacksEntries ? `缺少已提交的${ref.entry(commit)}` : `还不知道${ref.entry(commit)} 已提交`}`),
+  lag: ({ nodes, cause, lacksEntries, first, commit }) =>
+    tight(
+      `${some(nodes)} ${LAGS[cause]}${lacksEntries ? `缺少已提交的${first < commit ? `条目 ${first} 至 ${commit}` : ref.entry(commit)}` : `还不知道${ref.entry(commit)} 已提交`}`,
+    ),
   'committed-up-to': ({ index }) => ['没有条目被提交', '条目 1 已提交'][index] ?? `条目 1 至 ${index} 已提交`,
 
   service: ({ service }) => SERVICES[service],

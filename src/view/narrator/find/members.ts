@@ -1,0 +1,89 @@
+/** Finds what membership changes have brought about: the resulting voters, and the nodes that have not understood their removal. */
+import type { NodeId } from '#raft';
+import { decides, halvesOf, isRunning, leaderOf, Reach } from '#sim';
+import { configurationOf } from '../../network/reach.ts';
+import { unawareOfRemoval } from '../../step/configurations/marks.ts';
+import { historyAt } from '../../step/run.ts';
+import type { Reconfiguration } from '../../summary/configurations.ts';
+import { candidaciesBetween, reconfigurationsBetween, summarize } from '../../summary/summary.ts';
+import { type Candidate, type Claim, found } from '../claims/claim.ts';
+import { type Instance, OUTAGE } from '../claims/instances.ts';
+import { coverOfNotes } from './notes.ts';
+import type { Range } from './range.ts';
+
+/** Sums up the membership changes that were committed in the range. */
+export function newConfiguration({ run, from, to }: Range): Candidate {
+  const changes = reconfigurationsBetween(run, from, to);
+  const [first, last] = [changes[0], changes.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  const wasJoint = changes.some(({ after }) => after.votersOutgoing.length > 0);
+  const covers = changes.map(({ index }): Instance => `configuration ${index}`);
+  return { type: 'configuration', before: first.before, after: last.after, count: changes.length, wasJoint, covers, isPoint: true };
+}
+
+/** Finds a change that was committed a second time, because the network duplicated its proposal. */
+function repeatedChange({ run, from, to }: Range): Candidate {
+  const changes = reconfigurationsBetween(run, from, to).filter((each) => each.changes.length > 0);
+  const requests = changes.length === 0 ? [] : summarize(run, 0, to).requests;
+  const originalOf = (change: Reconfiguration): Candidate => {
+    const alike = requests.filter(({ kind }) => kind.type === 'change' && JSON.stringify(kind.changes) === JSON.stringify(change.changes));
+    const request = alike.findLast(({ committed }) => committed !== undefined && committed.frame < change.frame);
+    if (request === undefined || alike.some(({ entry }) => entry?.index === change.index)) return undefined;
+    return { type: 'change-repeated', request, index: change.index, covers: [`repeat ${change.index}`, 'copied-proposal'], isPoint: true };
+  };
+  return found(...changes.map(originalOf)).at(-1);
+}
+
+/** Says which half of a joint configuration lacks its majority. */
+export function blockedHalf({ run, frame }: Range): Candidate {
+  const leader = leaderOf(frame);
+  const conf = isRunning(leader) ? leader.conf : configurationOf(frame);
+  const able = isRunning(leader) ? new Reach(frame, run.setup()).acknowledgersOf(leader) : frame.nodes.filter(isRunning);
+  const halves = halvesOf(conf, (id) => able.some((node) => node.id === id));
+  const half = halves.find((each) => !decides([each]));
+  return halves.length > 1 && half !== undefined
+    ? { type: 'joint-blocked', half, isNew: half === halves[0], covers: OUTAGE, isPoint: true }
+    : undefined;
+}
+
+export function removedLeader({ state }: Range): Candidate {
+  return state?.type === 'leader-removed'
+    ? { type: 'removed-still-leads', node: state.leader.id, covers: OUTAGE, isPoint: true }
+    : undefined;
+}
+
+function unawareAt({ run }: Range, step: number): readonly NodeId[] {
+  if (reconfigurationsBetween(run, 0, step).length === 0) return [];
+  const unaware = unawareOfRemoval(run.frame(step), historyAt(run, step));
+  return unaware.filter((node) => isRunning(node) && node.state !== 'StateLeader').map(({ id }) => id);
+}
+
+/** Names the removed nodes that still count themselves as members, and says what their elections do. That is old news unless they depose. */
+export function unawareNodes(range: Range): (Claim & { readonly type: 'unaware' }) | undefined {
+  const { run, from, to, summary } = range;
+  const nodes = unawareAt(range, to);
+  if (nodes.length === 0) return undefined;
+  const theirs = candidaciesBetween(run, 0, to).filter(({ node }) => nodes.includes(node));
+  const hasDeposed = summary.leaders.some(
+    ({ end }) => end?.cause === 'later-term' && theirs.some(({ term, frame }) => term === end.term && frame < end.frame),
+  );
+  const isIgnored = summary.campaigns.some(({ node }) => nodes.includes(node)) && summary.leaders.every(({ end }) => end === undefined);
+  const effect = hasDeposed ? 'deposes' : isIgnored ? 'ignored' : 'none';
+  const earlier = unawareAt(range, from);
+  return {
+    type: 'unaware',
+    nodes,
+    effect,
+    about: { nodes },
+    covers: ['unaware', ...coverOfNotes(range, effect === 'deposes' ? ['HigherTermReceived', 'VoteIgnored'] : ['VoteIgnored'])],
+    isMinor: !hasDeposed && nodes.every((id) => earlier.includes(id)),
+    isPoint: true,
+  };
+}
+
+/** All that a range has to say about its members, the most important first. */
+export function memberChanges(range: Range): readonly Claim[] {
+  const configuration = newConfiguration(range);
+  const isNew = configuration !== undefined;
+  return found(repeatedChange(range), configuration, isNew && blockedHalf(range), isNew && removedLeader(range), unawareNodes(range));
+}

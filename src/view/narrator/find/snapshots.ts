@@ -1,0 +1,27 @@
+/** Finds a follower that compaction outruns. */
+import type { NodeId } from '#raft';
+import { leaderOf, nodeOf } from '#sim';
+import { accountsAround } from '../../summary/account.ts';
+import { factsBetween } from '../../summary/facts.ts';
+import { conditionsOf } from '../../summary/summary.ts';
+import type { Candidate } from '../claims/claim.ts';
+import type { Range } from './range.ts';
+
+/** One snapshot that is outdated on arrival can be chance. */
+const CYCLE = 2;
+
+/** Names a follower that is still behind, and whose latest snapshots were each outdated by the leader's compaction when they arrived. */
+export function outrunFollower({ run, from, to, summary }: Range, isConcerned: (id: NodeId) => boolean = () => true): Candidate {
+  const installs = factsBetween(conditionsOf(run, to).installs, from, to);
+  const isOutdated = ({ node, frame }: (typeof installs)[number]): boolean => {
+    const then = run.frame(frame);
+    return (leaderOf(then)?.log.snapshot.index ?? 0) > (nodeOf(then.nodes, node)?.log.snapshot.index ?? 0);
+  };
+  for (const { id: node, lacks } of installs.length < CYCLE ? [] : accountsAround(run, summary)[1].nodes) {
+    const own = installs.filter((install) => install.node === node);
+    const count = own.length - own.findLastIndex((install) => !isOutdated(install)) - 1;
+    if (lacks > 0 && count >= CYCLE && isConcerned(node))
+      return { type: 'outrun', node, count, about: { nodes: [node] }, covers: [`outrun ${node}`, `follower ${node}`], isPoint: true };
+  }
+  return undefined;
+}
