@@ -15,6 +15,14 @@ export interface LectureDeck extends Deck {
   readonly parameters: RouteParameters;
   /** Starts Present at a part. */
   readonly present: (position: number) => void;
+  /** The part at which this tab last presented the lecture, unless that was its title slide. */
+  readonly leftAt: () => number | undefined;
+}
+
+let lastPresented: { readonly lecture: string; readonly position: number } | undefined;
+
+function lectureKey({ id, lecture, unit }: RouteParameters): string {
+  return JSON.stringify([id, lecture, unit]);
 }
 
 export function partTitle({ language }: CreateText, part: Part): string {
@@ -55,6 +63,10 @@ export function deckOf(text: CreateText, lecture: Lecture, parameters: RoutePara
       openPart(text, { deck, position, startsAtEnd: false }, parameters, true);
       present();
     },
+    leftAt: () => {
+      const position = lastPresented?.lecture === lectureKey(parameters) ? lastPresented.position : 0;
+      return position > 0 && position < deck.parts.length ? position : undefined;
+    },
   };
   return deck;
 }
@@ -76,6 +88,7 @@ function hostOf({ create: { lecture: words } }: CreateText, place: DeckPlace): N
 function openPart(text: CreateText, place: DeckPlace, ofLecture: RouteParameters, isPresented: boolean): void {
   const part = place.deck.parts[place.position];
   if (part === undefined) return;
+  if (isPresented) lastPresented = { lecture: lectureKey(ofLecture), position: place.position };
   const parameters = { ...ofLecture, item: `${place.position}` };
   const options = { replace: currentRoute().parameters.item !== undefined };
   if (part.type !== 'lesson') {
