@@ -87,7 +87,7 @@ test('the tables give every limit of a run, a text and a file', () => {
     'Characters in a link, from the #': FRAGMENT_LIMIT,
     'Run in a link, uncompressed': INFLATED_LIMIT,
     'Characters in a link that needs no warning': constantIn('src/ui/files/share/moment.ts', 'LONG_LINK'),
-    'Characters in a QR code': constantIn('src/ui/files/share/qr.tsx', 'QR_LIMIT'),
+    'Characters in a QR code': constantIn('src/ui/files/share/moment.ts', 'QR_LIMIT'),
     'Steps in a video': constantIn('src/features/export/ui/film.ts', 'FILM_STEPS'),
     'Key events in an exported space-time diagram': constantIn('src/view/space-time/drawing.ts', 'EXPORT_LIMIT'),
     'Characters in Mermaid text that needs no warning': constantIn('src/view/space-time/mermaid.ts', 'MERMAID_LIMIT'),

@@ -1,7 +1,9 @@
 /** Lectures and assignments hold copies of lessons. This module finds the draft of which a text is a copy. */
 import { type DraftKind, draftKind, titleOf } from './drafts.ts';
 
-export const LESSON_DRAFT: DraftKind = draftKind('flotilla/draft/');
+const DRAFT_PREFIX = 'flotilla/draft/';
+
+export const LESSON_DRAFT: DraftKind = draftKind(DRAFT_PREFIX);
 
 export interface LessonDraft {
   readonly id: string;

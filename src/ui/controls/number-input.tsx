@@ -10,7 +10,7 @@ import { createPortal } from 'react-dom';
 import { type NumberRange, readNumber } from '#common';
 import { useWords } from '../feature-text.ts';
 import styles from './number-input.module.css';
-import { NUMBER_INPUT_WORDS } from './number-input-text.ts';
+import { NUMBER_INPUT_WORDS } from './text/index.ts';
 
 interface NumberInputProps extends Omit<ComponentProps<'input'>, 'value' | 'onChange' | 'name' | 'type' | 'ref'> {
   /** The field's label, with which the sentence about a wrong value begins. */

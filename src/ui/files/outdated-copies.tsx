@@ -3,25 +3,11 @@ import type { ReactNode } from 'react';
 import { Drafts, titleOf } from '#page/work/drafts.ts';
 import { LESSON_DRAFT, type LessonCopy, type LessonDraft, lessonsOf } from '#page/work/lesson-copies.ts';
 import { useWorkStore, workStore } from '#page/work/store.ts';
-import type { Words } from '#view/text';
 import { Alert } from '../controls/screens/section.tsx';
 import { useWords } from '../feature-text.ts';
+import { COPY_WORDS } from './text/index.ts';
 
 type Copies = readonly (LessonCopy | undefined)[];
-
-const EN = {
-  differs: (title: string): string => `Your lesson “${title}” in Teach differs from the copy that is used here.`,
-  remedy: 'To replace the copy, choose “Use the edited lesson” in the editor.',
-  update: 'Use the edited lesson',
-};
-
-const ZH: Words<typeof EN> = {
-  differs: (title) => `你在“教学”中的课程“${title}”与这里使用的副本不同。`,
-  remedy: '如需替换副本，请在编辑器中选择“改用修改后的课程”。',
-  update: '改用修改后的课程',
-};
-
-export const COPY_WORDS = { en: { copies: EN }, zh: { copies: ZH } };
 
 export const lessonDrafts = new Drafts(workStore, LESSON_DRAFT);
 

@@ -90,9 +90,15 @@ function pagesFor({ blocks, picture }: Slide): readonly Page[] {
   return pages.length === 0 || (picture !== undefined && firstText < 0) ? [...textPages([], picture), ...pages] : pages;
 }
 
+/** The preferred layout comes first. */
+function layoutsFor(picture: Slide['picture']): readonly Page['layout'][] {
+  if (picture === undefined) return ['Text'];
+  if (picture.isSchematic) return ['Text and schematic'];
+  return picture.isWide ? ['Scene', 'Scene with more text', 'Text and picture'] : ['Scene', 'Text and picture'];
+}
+
 function textPages(paragraphs: readonly Paragraph[], picture: Slide['picture']): readonly Page[] {
-  const layouts: readonly Page['layout'][] =
-    picture === undefined ? ['Text'] : picture.isSchematic ? ['Text and schematic'] : ['Scene', 'Scene with more text', 'Text and picture'];
+  const layouts = layoutsFor(picture);
   for (const layout of layouts) {
     const bodySize = sizeFor(paragraphs, LAYOUTS[layout].body);
     if (bodySize !== undefined) return [{ layout, body: paragraphs, bodySize, picture }];

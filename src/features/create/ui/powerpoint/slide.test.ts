@@ -11,7 +11,7 @@ import { writePptx } from './write-pptx.ts';
 
 await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
 
-const picture = { address: '', description: '' };
+const picture = { address: '', description: '', isWide: true };
 const words = (count) => 'word '.repeat(count);
 const tableOf = (...rows) => ({ rows: rows.map((cells) => cells.map(plain)) });
 const slidesOf = (...blocks) => fitSlide({ title: 'T', blocks });

@@ -33,6 +33,8 @@ export interface SlidePicture {
   readonly description: string;
   /** A schematic needs little room, and leaves most of the slide to the text. */
   readonly isSchematic?: boolean;
+  /** The picture has the shape of a scene's box, so it is larger below a text than beside it. */
+  readonly isWide?: boolean;
 }
 
 export interface Slide {
