@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { Answer } from '../../course/search/answer-list.ts';
 import { findAnswers } from '../../course/search/answers.ts';
 import { canOpenAnswer } from '../../course/search/open-answer.ts';
-import { useSearchEntries } from '../../course/search/search-entries.ts';
+import type { SearchEntry } from '../../feature.ts';
 import { useText } from '../../session-context.tsx';
 import { type Listed, listedScenarios } from '../../state/library.ts';
 import { isGradedLessonOpen } from '../../state/open-lesson.ts';
@@ -18,9 +18,8 @@ interface GalleryResults {
   readonly isPartial: boolean;
 }
 
-export function useGalleryResults(query: string): GalleryResults {
+export function useGalleryResults(query: string, entries: readonly SearchEntry[] | undefined): GalleryResults {
   const text = useText();
-  const entries = useSearchEntries(true);
   return useMemo(() => {
     const all = listedScenarios(text);
     if (query.trim() === '') return { scenarios: all, others: [], isPartial: false };

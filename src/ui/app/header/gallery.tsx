@@ -9,6 +9,7 @@ import { ListDialog } from '../../controls/screens/split-dialog.tsx';
 import type { Answer } from '../../course/search/answer-list.ts';
 import { answerLabel } from '../../course/search/answers.ts';
 import { openAnswer, openScenario } from '../../course/search/open-answer.ts';
+import { useIndexedEntries } from '../../course/search/use-index.ts';
 import { useWork } from '../../files/work.ts';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { openExampleLogs } from '../../stage/given/open-logs.ts';
@@ -36,7 +37,8 @@ export function Gallery({ onClose }: { readonly onClose: () => void }): ReactNod
   const [query, setQuery] = useState('');
   const isSearching = query.trim() !== '';
   const work = useWork();
-  const { scenarios, others, isPartial } = useGalleryResults(query);
+  const entries = useIndexedEntries();
+  const { scenarios, others, isPartial } = useGalleryResults(query, entries);
   const openLogs = (): void => {
     onClose();
     void openExampleLogs(session);
@@ -48,6 +50,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }): ReactNod
       field={{ 'aria-label': gallery.find, placeholder: gallery.example }}
       query={query}
       onQuery={setQuery}
+      isReady={entries !== undefined}
       outline={OUTLINE.map(([group, ids]) => ({
         title: library.groups[group],
         items: ids.map((id) => ({ id, title: library.chapters[id] })),

@@ -4,12 +4,12 @@ import { ChoiceDialog, type Search } from '../../compare/choice-dialog.tsx';
 import type { DialogProps } from '../../feature.ts';
 import { answerDetail, answerLabel, findAnswers, withKindFirst } from './answers.ts';
 import { canOpenAnswer, openAnswer } from './open-answer.ts';
-import { useSearchEntries } from './search-entries.ts';
+import { useIndexedEntries } from './use-index.ts';
 
 const MAX_RESULTS = 10;
 
 export function SearchingChoiceDialog(props: DialogProps): ReactNode {
-  const entries = useSearchEntries(true);
+  const entries = useIndexedEntries();
   const search = useCallback<Search>(
     (query, session, text) => {
       const available = findAnswers(query, text, entries).filter(({ item }) => canOpenAnswer(item));
@@ -23,5 +23,5 @@ export function SearchingChoiceDialog(props: DialogProps): ReactNode {
     },
     [entries],
   );
-  return <ChoiceDialog {...props} search={search} />;
+  return <ChoiceDialog {...props} search={search} isIndexed={entries !== undefined} />;
 }
