@@ -404,7 +404,7 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await page.keyboard.press('Escape');
   // Restarting is forbidden, so the menu and the palette lack it, and the key refuses it.
   await nodeOf(page, 1).click({ button: 'right' });
-  await expect(page.getByRole('menuitem')).toHaveText(['Show details', 'Look inside', 'Show the disk']);
+  await expect(page.getByRole('menuitem')).toHaveText(['Show details']);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+k');
   await page.keyboard.type('node 1:');

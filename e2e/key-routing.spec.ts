@@ -84,8 +84,7 @@ test('in Present, the arrows turn the scenes after a click on a log', async ({ p
 
 test('in Present, Esc leaves a node that the presenter has entered, and Exit always exits', async ({ page }) => {
   const cluster = await open(page, SCREENS.Present);
-  await cluster.node(2).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Look inside' }).click();
+  await cluster.node(2).dblclick();
   await expect(page.getByRole('region', { name: /^Inside node 2/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(cluster.node(2)).toBeVisible();

@@ -372,7 +372,7 @@ test('the Client panel shows Send without scrolling, for every operation', async
   const cluster = new ClusterPage(page);
   await cluster.open('?tab=client#leader-crash?step=60');
   const form = page.getByRole('form', { name: 'Client' });
-  for (const operation of ['put', 'get', 'delete', 'compare and set']) {
+  for (const operation of ['put', 'append', 'get', 'delete', 'cas']) {
     await form.getByText(operation, { exact: true }).tap();
     await expect(form.getByRole('button', { name: 'Send' })).toBeInViewport({ ratio: 1 });
   }

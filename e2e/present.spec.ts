@@ -307,7 +307,9 @@ test('the controls take the footer’s place for the pointer, the focus and a ch
 const REPAIR =
   '#v1/rZDLCsIwEEX_5a7jIhSr5ldCF0MctNimMUmLJeTfTREfIN11NzPncoaZBAsFQ12_445NbAcLgQAlpYCBSlmAoLSu9rVIiLPjJe8pXEvODufSytwILb_U833kED-8EhhcUb25Gxd247nUj1JN1I3L_IC8kem4men0MtWrx1d_i0IkH1efY6h31F7sb6DJTw?step=460&screen=present';
 
-test('an improvised slide shows the progress of a repaired or selected follower, and has the divider and Add a node', async ({ page }) => {
+test('an improvised slide shows the progress of a repaired or selected follower, and has the divider and Add a new server', async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
   const states = page.locator('[role="row"][data-of]').filter({ has: page.locator('[data-column="state"]') });
   const followers = () => states.evaluateAll((rows) => rows.map((row) => Number(row.dataset.of)));
@@ -334,7 +336,7 @@ test('an improvised slide shows the progress of a repaired or selected follower,
   expect(await cluster.frame()).toBe(step);
 
   await cluster.button(EN.present.more).click();
-  await cluster.button(EN.top.command.addNode).click();
+  await cluster.button(EN.top.command.addServer).click();
   await expect(cluster.node(6)).toBeVisible();
 
   await cluster.open(REPAIR, 'lab');

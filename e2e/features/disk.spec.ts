@@ -3,11 +3,11 @@ import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 
-test('a node’s menu opens its disk, where a record shows its bytes and the view follows the selected node', async ({ page }) => {
+test('the Disk view shows a record’s bytes, and follows the selected node', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60', 'learn');
-  await cluster.node(2).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Show the disk' }).click();
+  await cluster.node(2).click();
+  await cluster.button('Disk view').click();
   const disk = page.getByRole('region', { name: 'Disk of node 2' });
   await expect(disk).toContainText('Simulated in memory');
   await disk.getByRole('button', { name: /^entry 1 / }).click();

@@ -60,14 +60,14 @@ test('the views of a user’s file apply, and survive its link', async ({ page }
   await showsView(page, 'logs');
 });
 
-test('the inset is usable: a node’s menu crashes it and looks inside, and Esc returns to the view before', async ({ page }) => {
+test('the inset is usable: a node’s menu crashes it, a key looks inside, and Esc returns to the view before', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#log-replication', 'learn');
   await cluster.node(1).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(page.getByRole('rowheader', { name: /^Node 1, crashed/ })).toBeVisible();
-  await cluster.node(2).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Look inside' }).click();
+  await cluster.node(2).click();
+  await page.keyboard.press('i');
   await expect(page.getByRole('region', { name: /^Inside node 2/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await showsView(page, 'logs');

@@ -68,7 +68,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   const cluster = await openDisk(page);
   const node = await cluster.leaderId();
   await show(page, node);
-  await cluster.actOnNode('Show the disk');
+  await cluster.button('Disk view').click();
   await expect.poll(() => records(page)).not.toEqual([]);
   const before = await onDisk(cluster);
   expect(before).not.toEqual([]);

@@ -12,7 +12,18 @@ import {
   NOTE_LENGTH,
   TRACE_LIMIT,
 } from '#scenario';
-import { type ClusterSetup, DEFAULT_SETUP, GIVEN_LIMITS, hasManualMode, hasSteadyClient, LIMITS } from '#sim';
+import {
+  type ClusterSetup,
+  DEFAULT_SETUP,
+  GIVEN_LIMITS,
+  hasManualMode,
+  hasSessions,
+  hasSteadyClient,
+  isEtcdCommand,
+  isRaftexampleCommand,
+  LIMITS,
+  programDefaults,
+} from '#sim';
 import { hasOutcomes } from '#view/summary';
 import { LECTURE_LIMITS } from '../../src/features/create/ui/lecture/lecture.ts';
 import { HOMEWORK_LIMITS } from '../../src/features/homework/core/format.ts';
@@ -174,6 +185,7 @@ test('the table of features says what each kind of cluster has', () => {
     { etcd: true },
     { regions: [{ from: 'a', on: [1] }] },
   ];
+  const append = { type: 'request', node: 1, op: { type: 'append', key: 'x', value: 'a' } } as const;
   const features: Readonly<Record<string, (cluster: ClusterSetup) => boolean>> = {
     'Manual mode': hasManualMode,
     Outcomes: hasOutcomes,
@@ -182,6 +194,8 @@ test('the table of features says what each kind of cluster has', () => {
       optionConflict({ ...cluster, given: [{ entries: [], term: 0, vote: 0, commit: 0, down: false }] }) === undefined,
     'Steady writes, random faults': hasSteadyClient,
     'membership: paper': (cluster) => optionConflict({ ...cluster, membership: 'paper' }) === undefined,
+    append: ({ etcd, raftexample }) => (etcd ? isEtcdCommand(append) : !raftexample || isRaftexampleCommand(append)),
+    'Client sessions': (cluster) => hasSessions({ ...cluster, ...programDefaults(cluster) }),
   };
   const implemented = Object.entries(features).map(([name, has]) => [
     name,

@@ -71,9 +71,13 @@ function withCause(marks: readonly Mark[], run: NarratedRun, step: FrameNumber):
   return marksOf(marks, 'cause').length > 0 ? marks : [...marks, ...marksOf(stepAt(run, step).marks, 'cause')];
 }
 
-/** Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows. */
-function isOfState({ revealsAnswer, shape }: Mark): boolean {
-  return !revealsAnswer && shape !== 'cause' && shape !== 'countdown';
+/**
+ * Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows, and so
+ * would the sessions, which only the run with the rule shows.
+ */
+function isOfState(mark: Mark): boolean {
+  const isSessions = mark.shape === 'tag' && mark.column === 'sessions';
+  return !mark.revealsAnswer && mark.shape !== 'cause' && mark.shape !== 'countdown' && !isSessions;
 }
 
 /** Labels an entry that an old leader has committed and the new leader lacks. Otherwise the runs would differ only in its shade. */

@@ -290,7 +290,7 @@ test('no text is empty in one language only, and none has a hole in it', () => {
 const HAN = /\p{Script=Han}/u;
 
 /** Signs and notations that are the same in both languages: no letter but of these. */
-const NOTATION = /^(?:[^\p{L}]|µ|[tcFCPLNSAVX@]|ms|s|KiB|Alt|Shift|GET|put|get|del|delete|cas|true|false)*$/u;
+const NOTATION = /^(?:[^\p{L}]|µ|[tcFCPLNSAVX@]|ms|s|KiB|Alt|Shift|GET|put|append|get|del|delete|cas|true|false)*$/u;
 /** Texts that are names in every language. */
 const NAMES =
   /^(language$|messageName$|layout\.messageNames\.names\.etcd$|layout\.language\.names\.en$|screen\.name$|views\.logs\.(columns\.)?(next|match)|stage\.cell\.empty$|network\.(groupName|wall|says\.other)$|rulebook\.break\.M\d+\.who$|breakpoints\.fields\.example$|disk\.record\.crc$|share\.(embedTitle|oembed)$|why\.(sourcesName|code)|.*[pP]reVote$|.*[cC]heckQuorum$|.*fileName$|exports\..*name$)/;

@@ -165,7 +165,7 @@ describe('why does this node not vote?', () => {
     const fact = world.head.facts.find((each) => each.type === 'VoteIgnored') as { node: number };
     const answer = ask(world, voting(fact.node, candidate));
     expect(answer.reason).toBe('lease');
-    expect(answer.answer).toMatch(/within the minimum election timeout; \d+ ticks are left\.$/);
+    expect(answer.answer).toMatch(/within the minimum election timeout \(\d+ ms left\)\.$/);
   });
 
   test('the question is of an older term (a pre-vote of a node that has slept)', () => {
