@@ -159,6 +159,8 @@ function RowChoice({ book, list, typed, row, candidates, onChange }: RowChoicePr
   // Only a menu that is used lists the whole class, because a large class has hundreds of menus.
   const [isUsed, setUsed] = useState(false);
   const others = (isUsed ? list.students : row ? [row] : []).filter((student) => !candidates.includes(student));
+  // The students whom no other result claims come first, because a mistyped id is most likely theirs.
+  const claimed = new Set(isUsed ? [...book.listed.keys(), ...book.held.map(({ likely }) => likely)] : []);
   const option = (student: ListedStudent): ReactNode => (
     <option key={optionOf(list, student)} value={optionOf(list, student)}>
       {notes.who(student.name, student.id)}
@@ -176,7 +178,7 @@ function RowChoice({ book, list, typed, row, candidates, onChange }: RowChoicePr
       {row === undefined && <option value="">{classList.chooseColumn}</option>}
       {candidates.map(option)}
       <option value={NOBODY}>{words.nobody}</option>
-      {others.toSorted((a, b) => Number(book.listed.has(a)) - Number(book.listed.has(b))).map(option)}
+      {others.toSorted((a, b) => Number(claimed.has(a)) - Number(claimed.has(b))).map(option)}
     </select>
   );
 }
