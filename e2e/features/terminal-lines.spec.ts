@@ -59,3 +59,17 @@ test('on a phone, the user’s own command gets the whole width, and a long one 
   await expect(terminal.getByText('OK', { exact: true })).toBeInViewport({ ratio: 0.9 });
   await expect(page.getByRole('log')).toHaveCount(1);
 });
+
+test('on a phone, a chapter’s figure shows a watch beside the put that it reports', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#learn?chapter=server&section=revisions');
+  const figure = page.locator('[data-figure*="etcd-watch"]');
+  await expect(async () => {
+    await figure
+      .getByRole('button', { name: /^(Next|Start|Play)/ })
+      .first()
+      .click();
+    await expect(figure.getByRole('log')).toHaveCount(2, { timeout: 3_000 });
+  }).toPass({ timeout: 30_000 });
+});
