@@ -39,7 +39,8 @@ export function NumberInput({ name, value, range, reason, onChange, onClear, ...
   const text = draft?.text ?? `${value ?? ''}`;
   const number = readNumber(text, range);
   const isValid = number !== undefined || (onClear !== undefined && text.trim() === '');
-  const problem = isValid ? '' : screen.sentences([words.wrong(name, text.trim(), range), ...(reason ? [reason] : [])]);
+  const explanation = /[,，]\d{3}/.test(text) ? words.comma : reason;
+  const problem = isValid ? '' : screen.sentences([words.wrong(name, text.trim(), range), ...(explanation ? [explanation] : [])]);
   // An entered text also becomes valid when another field widens the range.
   useLayoutEffect(() => {
     if (draft?.state !== 'entered' || !isValid) return;

@@ -7,4 +7,5 @@ export const NUMBER_INPUT_EN = {
     const allowed = decimals === 0 ? `a whole number ${range}` : `a number ${range}, in steps of ${1 / 10 ** decimals}`;
     return typed === '' ? `${name}: enter ${allowed}.` : `${name}: “${typed}” is not ${allowed}.`;
   },
+  comma: 'A comma before three digits can be read in two ways, so leave it out or use a decimal point.',
 };

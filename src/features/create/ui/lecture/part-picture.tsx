@@ -102,8 +102,9 @@ function LessonEasel({ source, showsOutcome, onDrawn }: LessonPictureProps & { r
   const { run, failure } = usePartRun({ source, edition: '1.7' });
   const still = useMemo(() => {
     if (!run?.steps.length) return undefined;
-    const ofPrediction = showsOutcome ? run.steps.length - 1 : 0;
-    return lessonStill(run, placeAt(isPrediction(run.steps[0]) ? ofPrediction : previewScene(run.steps)));
+    const { steps } = run;
+    if (showsOutcome && steps.some(isPrediction)) return lessonStill(run, placeAt(steps.length - 1));
+    return lessonStill(run, placeAt(isPrediction(steps[0]) ? 0 : previewScene(steps)));
   }, [run, showsOutcome]);
   const onPicture = useCallback(
     async (picture: Picture | undefined) => onDrawn({ image: picture && (await imageAddress(picture)), fragment: undefined }),
