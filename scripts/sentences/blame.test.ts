@@ -6,31 +6,27 @@ import { expect, test } from 'vitest';
 import { LocalRun, leaderOf, paceOf } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { sceneRows } from '#view/narrator';
-import { commandScenesOf } from '#view/narrator/range';
-import { EN } from '#view/text';
 import { withScenes } from '../../src/view/narrator/tests/demonstrations.testkit.ts';
-import { blameIn } from './cause-checks.testkit.ts';
-import { Evidence } from './evidence.testkit.ts';
+import { blamedSilence } from './checks/falls.testkit.ts';
+import { sceneOutcomes } from './scenes.testkit.ts';
 import { subtleRun } from './subtle-runs.testkit.ts';
+import { tellInBoth } from './verify.testkit.ts';
 
-/** Returns each scene that has a reason, with the evidence and the scenario of its run. */
-function scenesOf(seed) {
+/** Returns each claim of a reason that blames a fault, with the evidence and the scenario of its run. */
+function blamesOf(seed) {
   const settling = subtleRun(seed);
   settling.settle();
   const run = withScenes(settling);
   const { scenario } = settling.played();
-  const rows = sceneRows(run, commandScenesOf(run).all(), run.ownCommands.head(), EN).filter(({ result }) => result?.reason);
-  return rows.map(({ first, step, result: { reason } }) => ({
-    seed,
-    scenario,
-    reason,
-    evidence: () => new Evidence(run, first.start - 1, step),
-  }));
+  return sceneOutcomes(run).flatMap((outcome) => {
+    const { told, evidence } = tellInBoth(run, outcome);
+    const blames = told[0].reason.filter(({ type, slowness }) => type === 'timed-out' || slowness !== undefined);
+    return blames.map((claim) => ({ seed, scenario, claim, evidence }));
+  });
 }
 
-function* allScenes() {
-  for (let seed = 0; seed < sampleSize(900, 44); seed += 1) yield* scenesOf(seed);
+function* allBlames() {
+  for (let seed = 0; seed < sampleSize(900, 44); seed += 1) yield* blamesOf(seed);
 }
 
 /** Returns a run that is the same as the scenario's up to a step. */
@@ -49,7 +45,7 @@ function runUntil(world, time) {
 }
 
 /** Returns the commands that remove one kind of fault from the leader's disk, or from its link to the follower. */
-function repairsOf({ fault, leader, follower }, { links }, setup) {
+function repairsOf({ cause, leader, follower }, { links }, setup) {
   const ends = { from: leader, to: follower, both: false };
   const { drops = [], holds = [] } = links.find(({ from, to }) => from === leader && to === follower) ?? {};
   return {
@@ -61,14 +57,15 @@ function repairsOf({ fault, leader, follower }, { links }, setup) {
       { type: 'filter', ...ends, drop: drops, hold: [] },
     ],
     late: [{ type: 'link', ...ends, latency: setup.latency }],
-    disk: [{ type: 'flush-latency', node: leader, micros: setup.flushLatency }],
-  }[fault];
+    'slow-disk': [{ type: 'flush-latency', node: leader, micros: setup.flushLatency }],
+    'clock-skew': [leader, follower].map((node) => ({ type: 'tick-period', node, perMille: 1_000 })),
+  }[cause];
 }
 
 /** Returns the last step before the fault could cause the silence. A link keeps its order, so an earlier late message delays the others. */
-function stepBeforeHarm({ frames }, { fault, leader, follower, sent }) {
+function stepBeforeHarm({ frames }, { cause, leader, follower, sent }) {
   const isOnLink = ({ status, message }) => status === 'flying' && message.from === leader && message.to === follower;
-  const ahead = fault === 'late' ? frames[sent].flights.filter(isOnLink) : [];
+  const ahead = cause === 'late' ? frames[sent].flights.filter(isOnLink) : [];
   return Math.min(sent, ...ahead.map(({ sentIn }) => sentIn)) - 1;
 }
 
@@ -112,19 +109,18 @@ function electsLeader(scenario, { to }, commands) {
 }
 
 const CURES = {
-  'high latency': ({ links }, { latency }) => links.map(({ from, to }) => ({ type: 'link', from, to, both: false, latency })),
-  'slow disks': ({ nodes }, { flushLatency }) => nodes.map(({ id }) => ({ type: 'flush-latency', node: id, micros: flushLatency })),
+  latency: ({ links }, { latency }) => links.map(({ from, to }) => ({ type: 'link', from, to, both: false, latency })),
+  disks: ({ nodes }, { flushLatency }) => nodes.map(({ id }) => ({ type: 'flush-latency', node: id, micros: flushLatency })),
 };
 
 test('without the fault that a scene blames, the follower does not time out, and a leader is elected', () => {
   const timeouts = [];
   const vacancies = [];
-  for (const { seed, scenario, reason, evidence: makeEvidence } of allScenes()) {
-    const slowness = /With (high latency|slow disks)/.exec(reason)?.[1];
-    if (slowness === undefined && !reason.includes('timed out:')) continue;
-    const evidence = makeEvidence();
-    const blame = blameIn(evidence, reason);
-    if (blame !== undefined) {
+  for (const { seed, scenario, claim, evidence } of allBlames()) {
+    const { cause, slowness } = claim;
+    const reason = cause ?? slowness;
+    if (cause !== undefined) {
+      const blame = { cause, ...blamedSilence(evidence, claim) };
       const isWrong = timesOut(scenario, evidence, blame, (frame) => repairsOf(blame, frame, scenario.cluster));
       const isReproduced = timesOut(scenario, evidence, blame, () => []);
       expect(isReproduced, `seed ${seed}: ${reason}`).toBe(true);

@@ -1,5 +1,5 @@
 /**
- * Sees what has changed in a range of steps, by reading every frame. It shares no code with the account, whose sentences it checks.
+ * Sees what has changed in a range of steps, by reading every frame. It shares no code with the account, whose claims it checks.
  * Each function takes the `Evidence` of a run.
  */
 import { entriesOf } from '#sim';
@@ -122,6 +122,12 @@ export function timeWithout(run, passes) {
   return run.frames.slice(run.from).reduce((sum, frame) => (frame.manual || passes(run, frame) ? sum : sum + lengthOf(frame)), 0);
 }
 
+/** Every node reports such a fact about an entry, but only the first report is news. */
+function isNew(run, type) {
+  const highest = (last) => Math.max(0, ...run.factsOf(type).flatMap(({ step, fact }) => (step <= last ? fact.index : [])));
+  return highest(run.to) > highest(run.from);
+}
+
 /**
  * Lists the changes that a scene must tell, as `{ kind, node, term }`. `margin` scales the times beyond which they are important: above 1
  * it finds only clear cases, and below 1 also those at the edge of a tolerance.
@@ -148,6 +154,9 @@ export function changesIn(run, margin) {
   const ofCluster = {
     'lost majority': served && !serves,
     'regained majority': !served && serves,
+    retry: inRange(run).some(({ event }) => event.type === 'retry'),
+    repeat: isNew(run, 'RequestRepeated'),
+    configuration: isNew(run, 'ConfApplied') && run.frames[run.from].nodes.some(({ commit }) => commit > 0),
     outage: served && serves && timeWithout(run, margin > 1 ? hasMajority : serverAt) > margin * longestTimeout(run),
   };
   return [

@@ -1,66 +1,106 @@
 /** No summary of a seeded run says that nothing happened where an oracle, which reads only the frames, sees that something did. */
 import { expect, test } from 'vitest';
 import { sampleSize } from '#testkit/sample';
-import { CHANGE_CHECKS } from './change-checks.testkit.ts';
+import { SCENE_POLICY } from '../../src/view/narrator/choose/policies.ts';
+import { withScenes } from '../../src/view/narrator/tests/demonstrations.testkit.ts';
+import { HISTORY_EN } from '../../src/view/text/en/narrator/history.ts';
 import { changesIn, differencesOf } from './changes-oracle.testkit.ts';
-import { comparisonOf, isFallback, scenesOf, tells } from './changing-runs.testkit.ts';
-import { problemsOfText } from './verify.testkit.ts';
+import { changingRun, comparisonOf } from './changing-runs.testkit.ts';
+import { ordinaryRun } from './random-runs.testkit.ts';
+import { sceneOutcomes } from './scenes.testkit.ts';
+import { secondHalfRun } from './second-half-runs.testkit.ts';
+import { tells } from './tellings.testkit.ts';
+import { captionOf, claimsOf, flattened, tellInBoth, untrueClaims, untrueComparison } from './verify.testkit.ts';
 
 const FIRST_SEED = Number(process.env.FLOTILLA_FIRST_SEED ?? 0);
 const seeds = (sample) => Array.from({ length: sampleSize(500, sample) }, (_, offset) => FIRST_SEED + offset);
 
-const PLAIN = CHANGE_CHECKS.map(([, pattern]) => new RegExp(`^${pattern}\\.$`, 'i'));
-const plainSentencesIn = (text) => text.split(/(?<=\.) /).filter((sentence) => PLAIN.some((pattern) => pattern.test(sentence)));
+/** The claims that only state a difference between two accounts. */
+const PLAIN = [
+  ...['service', 'serves-again', 'time-without-majority', 'time-without-commits', 'wins', 'win-count', 'any-violation', 'status', 'term'],
+  ...['overwrote', 'behind', 'fell-behind', 'kept-up', 'installed', 'no-snapshot', 'value', 'members', 'not-requested'],
+];
 
-function problemsOfScene({ evidence, headline, furtherNews = '', caption, lines, changes }) {
-  const summary = lines.map(({ text }) => text.text).join(' ');
-  const plain = plainSentencesIn(`${headline} ${furtherNews}`);
-  const also = lines.find(({ key }) => key === 'changes')?.text.text;
-  // A caption has room for two further changes, and leaves the others to the summary.
-  const isFull = plainSentencesIn(furtherNews).length >= 2 || furtherNews.split('. ').length >= 2;
-  const untold = changes.filter((change) => !tells(caption, change) && !(isFull && tells(summary, change)));
-  const isQuiet = changesIn(evidence, 0).length === 0;
+function scenesOf(makeRun, seed) {
+  const run = withScenes(makeRun(seed));
+  return sceneOutcomes(run).map((outcome) => {
+    const { told, evidence } = tellInBoth(run, outcome);
+    return { name: `${makeRun.name} ${seed}, step ${outcome.to}`, told: told[0], evidence };
+  });
+}
+
+function problemsOfScene({ told, evidence }, changes) {
+  const { headline, further } = told;
+  const caption = captionOf(told);
+  // A full caption leaves the other changes to the summary.
+  const isFull = further.length >= SCENE_POLICY.room.changes || caption.length - headline.length + 1 >= SCENE_POLICY.room.sentences;
+  const untold = changes.filter((change) => !tells(isFull ? claimsOf(told) : flattened(caption), change));
+  const isFallback = headline.length === 1 && ['led-throughout', 'leads'].includes(headline[0].type);
+  const gained = changesIn(evidence, 0).length === 0 ? further.filter(({ type }) => PLAIN.includes(type)) : [];
   return [
-    ...(isFallback(headline) && changes.length > 0 ? [`The fallback hides ${JSON.stringify(changes)}`] : []),
-    ...untold.map((change) => `${JSON.stringify(change)} is not in: ${caption}`),
-    ...[...plain, also].flatMap((sentence) => (sentence === undefined ? [] : problemsOfText(evidence, sentence))),
-    ...(isQuiet ? plainSentencesIn(furtherNews).map((sentence) => `A quiet scene gains: ${sentence}`) : []),
+    ...(isFallback && changes.length > 0 ? [`The fallback hides ${JSON.stringify(changes)}`] : []),
+    ...untold.map((change) => `${JSON.stringify(change)} is not among ${caption.map(({ type }) => type)}`),
+    ...untrueClaims(evidence, [...caption, ...told.lines.flatMap(({ claims }) => claims)]),
+    ...gained.map(({ type }) => `A quiet scene gains ${type}`),
   ];
 }
 
-test('every important change of a scene is told, every plain sentence is true, and a quiet scene gains none', () => {
+test('every important change of a scene is told truly, and a quiet scene gains no sentence', () => {
   const kinds = new Set();
-  // Few scenes end during a lag, as one of each of the last two runs does.
-  const problems = [...seeds(36), 68, 89].flatMap((seed) =>
-    scenesOf(seed).flatMap((scene) => {
-      for (const { kind } of scene.changes) kinds.add(kind);
-      return problemsOfScene(scene).map((problem) => `${scene.name}: ${problem}`);
+  // Few scenes end during a lag, or have a repeated request, so the last runs of each list supply these.
+  const runs = [...[...seeds(36), 68, 89].map((seed) => [changingRun, seed]), ...[...seeds(21), 31].map((seed) => [secondHalfRun, seed])];
+  const problems = runs.flatMap(([makeRun, seed]) =>
+    scenesOf(makeRun, seed).flatMap((scene) => {
+      // After a violation, the narrator tells only its harm.
+      const changes = scene.evidence.last.violations.length > 0 ? [] : changesIn(scene.evidence, 1.5);
+      for (const { kind } of changes) kinds.add(kind);
+      return problemsOfScene(scene, changes).map((problem) => `${scene.name}: ${problem}`);
     }),
   );
   expect(problems).toEqual([]);
-  expect([...kinds]).toEqual(
-    expect.arrayContaining(['stop', 'lag', 'past lag', 'catch-up', 'snapshot', 'overwrite', 'leader', 'lost majority']),
-  );
+  const expected = [
+    'stop',
+    'lag',
+    'past lag',
+    'catch-up',
+    'snapshot',
+    'overwrite',
+    'leader',
+    'lost majority',
+    'retry',
+    'repeat',
+    'configuration',
+  ];
+  expect([...kinds]).toEqual(expect.arrayContaining(expected));
 }, 1_800_000);
 
-function problemsOfComparison({ remark, contrast, lines, sides, seen }) {
+test('a scene of writes, crashes and partitions has no sentence about a notable fact or a request’s history', () => {
+  const scenes = seeds(24).flatMap((seed) => scenesOf(ordinaryRun, seed));
+  const gained = scenes.flatMap(({ name, told }) =>
+    captionOf(told).flatMap(({ type, kind }) => (type in HISTORY_EN ? `${name}: ${kind ?? type}` : [])),
+  );
+  expect(scenes.length).toBeGreaterThan(50);
+  expect(gained).toEqual([]);
+}, 1_800_000);
+
+function problemsOfComparison(comparison) {
+  const { remark, sentences, seen } = comparison;
   const hidden = remark?.type === 'details' || remark?.type === 'same' ? seen() : [];
-  const rows = lines.filter(({ key }) => key.startsWith('changes') || key === 'leaderless');
-  const untrue = sides.flatMap((evidence, side) => {
-    const ofContrast = plainSentencesIn(contrast?.sentences[side].text.replace(' in this run', '') ?? '');
-    return [...ofContrast, ...rows.map(({ cells }) => cells[side].text.text)].flatMap((sentence) => problemsOfText(evidence, sentence));
-  });
-  const isBlank = contrast !== undefined && contrast.sentences[0].text === contrast.sentences[1].text;
-  return [...hidden.map((kind) => `“${remark.text}” hides: ${kind}`), ...untrue, ...(isBlank ? ['Both sides say the same'] : [])];
+  const isBlank = sentences !== undefined && sentences[0] === sentences[1];
+  return [
+    ...hidden.map((kind) => `“${remark.text}” hides: ${kind}`),
+    ...untrueComparison(comparison),
+    ...(isBlank ? ['Both sides say the same'] : []),
+  ];
 }
 
-test('no comparison calls an important difference a detail, and its plain sentences are true', async () => {
+test('no comparison calls an important difference a detail, and its claims are true', async () => {
   const problems = [];
   let contrasts = 0;
   for (const seed of seeds(21)) {
     const comparison = await comparisonOf(seed);
     if (comparison === undefined) continue;
-    if (comparison.contrast !== undefined) contrasts += 1;
+    if (comparison.sentences !== undefined) contrasts += 1;
     problems.push(...problemsOfComparison(comparison).map((problem) => `${comparison.name}: ${problem}`));
   }
   expect(problems).toEqual([]);
@@ -71,11 +111,12 @@ test('runs that differ only in jitter get no plain contrast, unless their result
   const invented = [];
   // In the last two runs another node wins, so a faulty link is the leader's in only one of them.
   for (const seed of [...seeds(12), 1_040, 1_119]) {
-    const { name, contrast, sides } = await comparisonOf(seed, 'jitter 3ms');
-    const plain = contrast?.sentences.flatMap(({ text }) => plainSentencesIn(text).filter((sentence) => !/won term/.test(sentence))) ?? [];
+    const { name, contrast, sentences, sides } = await comparisonOf(seed, 'jitter 3ms');
+    const isPlain =
+      sentences !== undefined && flattened(contrast.claims.flat()).some(({ type }) => PLAIN.includes(type) || type in HISTORY_EN);
     // Other timing makes a lossy link lose other messages, which is more than timing.
     const isLossy = sides.some(({ losses }) => losses.some(({ lostBy }) => lostBy === 'chance'));
-    if (plain.length > 0 && !isLossy && differencesOf(sides, false).length === 0) invented.push(`${name}: ${plain.join(' ')}`);
+    if (isPlain && !isLossy && differencesOf(sides, false).length === 0) invented.push(`${name}: ${sentences.join(' ')}`);
   }
   expect(invented).toEqual([]);
 }, 1_800_000);

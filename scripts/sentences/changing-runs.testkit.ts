@@ -1,17 +1,13 @@
-/** Seeded runs with steady writes, slow and lossy links, slow disks, membership changes and given logs, and what is said about them. */
+/** Seeded runs with steady writes, slow and lossy links, slow disks, membership changes and given logs, and comparisons of them. */
 import { Random } from '#raft';
 import { logsOfTerms, readVersus } from '#scenario';
 import { isFigure2Command, leaderOf } from '#sim';
 import { compareOutcomes } from '#view/compare';
-import { describeOutcome, sceneRows } from '#view/narrator';
-import { commandScenesOf } from '#view/narrator/range';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
 import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
-import { withScenes } from '../../src/view/narrator/tests/demonstrations.testkit.ts';
-import { changesIn, differencesOf } from './changes-oracle.testkit.ts';
-import { Evidence } from './evidence.testkit.ts';
-import { numbersIn } from './patterns.testkit.ts';
+import { differencesOf } from './changes-oracle.testkit.ts';
+import { tellBothRuns } from './verify.testkit.ts';
 
 const GIVEN = logsOfTerms([
   [1, 1, 4, 4],
@@ -97,43 +93,6 @@ function movesOf(run, pick) {
   ];
 }
 
-/** Returns each scene with its evidence, its caption, the lines of its summary, and the changes that the oracle clearly sees. */
-export function scenesOf(seed) {
-  const run = withScenes(changingRun(seed));
-  const rows = commandScenesOf(run)
-    .all()
-    .flatMap((scene) => sceneRows(run, [scene], run.ownCommands.head(), EN));
-  return rows.flatMap(({ first, step, commands, result }) => {
-    if (result === undefined) return [];
-    const evidence = new Evidence(run, first.start - 1, step);
-    const { lines } = describeOutcome(run, { from: evidence.from, to: step, state: undefined }, EN, { isWhole: true });
-    const caption = [result.headline, result.reason, result.furtherNews].filter(Boolean).join(' ');
-    return { name: `seed ${seed}, step ${step}`, evidence, commands, ...result, caption, lines, changes: changesIn(evidence, 1.5) };
-  });
-}
-
-/** The words by which a text tells each kind of change. The first group, if there is one, names the nodes. */
-const NODES = String.raw`(nodes? \d+(?:(?:, | and |–)\d+)*)`;
-const TELLINGS = {
-  stop: `${NODES} (?:stopped|ha(?:s|ve) stopped)`,
-  lag: `${NODES} (?:(?:is|are) [^.]*behind|ha(?:s|ve) not caught up)`,
-  'past lag': `${NODES} (?:(?:was|were) [^.]*behind|ha(?:s|ve) caught up)`,
-  'catch-up': `${NODES} ha(?:s|ve) caught up`,
-  snapshot: `${NODES} (?:installed a snapshot|ha(?:s|ve) caught up from a snapshot|ha(?:s|ve) not caught up)`,
-  overwrite: `${NODES} (?:rejected [^.]* and )?(?:overwr|deleted)|discarded`,
-  leader: String.raw`${NODES} (?:has taken over|took over|has won|won term|lost its leadership and won|has stepped down|\(term)|new leaders|elections were won|more among`,
-  'lost majority':
-    'no (?:leader|majority|node leads|running node)|cannot (?:commit|reach|replicate)|not committed|cannot be committed|stepped down|still acts|still considers|refused|then none',
-  'regained majority': 'majority again|taken over|took over|has won|won term|won it back|new leaders|(?:is|are) committed|acknowledged',
-  outage: 'no majority was available',
-};
-
-export function tells(text, { kind, node }) {
-  return [...text.matchAll(new RegExp(TELLINGS[kind], 'gi'))].some(([, ids]) => ids === undefined || numbersIn(ids).includes(node));
-}
-
-export const isFallback = (headline) => /^Node \d+ (?:led throughout|leads)\.$/.test(headline);
-
 const CHANGES = ['without 1', 'without 2', 'voters 5', 'without 3', 'branch', 'branch', 'catchUpEntries 100'];
 
 /** Returns undefined if the run does not accept the change. Without `change`, the seed chooses one. */
@@ -145,15 +104,8 @@ export async function comparisonOf(seed, change = CHANGES[seed % CHANGES.length]
     : readVersus(change, first.scenario);
   if (!read.ok) return undefined;
   const played = await playComparison(first, read.versus);
-  const outcome = compareOutcomes(played, played.frames, EN);
-  const sides = played.runs.map((run, side) => new Evidence(run, 0, played.frames[side]));
-  const delay = played.alignment.delayAt(1, played.frames[1]) ?? 0;
-  const end = Math.max(sides[0].last.time, sides[1].last.time - delay);
-  for (const [side, evidence] of sides.entries()) evidence.end = end + side * delay;
-  return {
-    name: `seed ${seed} versus ${change}`,
-    ...outcome,
-    sides,
-    seen: () => differencesOf(sides, isBranch, change.startsWith('without')),
-  };
+  const comparison = tellBothRuns(played);
+  const { remark, contrast } = compareOutcomes(played, played.frames, EN);
+  const seen = () => differencesOf(comparison.sides, isBranch, change.startsWith('without'));
+  return { ...comparison, name: `seed ${seed} versus ${change}`, remark, sentences: contrast?.sentences.map(({ text }) => text), seen };
 }

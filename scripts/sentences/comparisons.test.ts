@@ -214,9 +214,9 @@ test('steady writes that stop for lack of a majority are no detail, and each fur
   expect(outcome.cells('Also')).toEqual([]);
 });
 
-test('the steady writes that an omitted command would have started are no result', async () => {
-  const { remark } = await compare(fileOf(THREE, ['at 400ms: write-every 50ms', 'at 2s: wait']), 'without 1');
-  expect(remark.type).toBe('details');
+test('the steady writes that an omitted command would have started are no detail', async () => {
+  const { contrast } = await compare(fileOf(THREE, ['at 400ms: write-every 50ms', 'at 2s: wait']), 'without 1');
+  expect(contrast.sentences.map(({ text }) => /^\d+(?= steady writes were acknowledged)/.exec(text)[0] > 0)).toEqual([true, false]);
 });
 
 test('a write that only one branch has committed is no detail', async () => {
@@ -228,4 +228,10 @@ test('a write that only one branch has committed is no detail', async () => {
     'y=2 was not requested in this run.',
     'y=2 is committed in this run.',
   ]);
+});
+
+test('steady writes are played long enough to be compared', async () => {
+  const { lines } = await compare(fileOf(THREE, ['at 400ms: write-every 50ms']), 'maxInflightMsgs 1');
+  const counts = lines.find(({ key }) => key === 'steady').cells.map(({ text }) => Number.parseInt(text.text, 10));
+  expect(Math.min(...counts)).toBeGreaterThanOrEqual(25);
 });

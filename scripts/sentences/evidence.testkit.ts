@@ -1,9 +1,6 @@
-/** The facts of a run, found by scanning its frames. It shares no analysis with the summaries whose sentences it checks. */
+/** The facts of a run, found by scanning its frames. It shares no analysis with the summaries whose claims it checks. */
 import { decodeRequest } from '#node';
 import { changesIn, entriesOf, followsRaft } from '#sim';
-import { EN } from '#view/text';
-import { Words } from '../../src/view/narrator/words/words.ts';
-import { requestLabel } from '../../src/view/step/request-label.ts';
 
 export const leads = ({ health, state }) => health === 'up' && state === 'StateLeader';
 export const runs = ({ health, paused }) => health === 'up' && !paused;
@@ -16,25 +13,13 @@ export const hasCommitted = (node, entry) => node.log.snapshot.index >= entry.in
 
 const changesKey = (changes) => changes?.map(({ type, nodeId }) => `${type} ${nodeId}`).join();
 
-function demotedBy({ node, changes: [change, another] }, nodes) {
-  const isDemotion = change?.type === 'ConfChangeAddLearnerNode' && another === undefined;
-  // In the changed run of a comparison, a command may go to a node that does not exist.
-  return isDemotion && nodes[node - 1]?.conf.voters.includes(change.nodeId) ? change.nodeId : undefined;
-}
-
-function kindOf(command, nodes) {
+function kindOf(command) {
   if (command.type === 'request') return { type: command.op.type === 'get' ? 'read' : 'write', op: command.op };
-  if (command.type === 'conf-change') return { type: 'change', changes: command.changes, demotes: demotedBy(command, nodes) };
+  if (command.type === 'conf-change') return { type: 'change', changes: command.changes };
   return command.type === 'transfer-leader' ? { type: 'transfer', to: command.to } : undefined;
 }
 
-/** The steps after `from`, up to `to`, are the range of the sentences. All lists cover the run from its start. */
-const requestName = ({ kind }) =>
-  new Words(undefined, EN)
-    .plain([{ type: 'survives', request: { kind } }])
-    .replace(/ survives\.$/, '')
-    .replace(/^The /, 'the ');
-
+/** The steps after `from`, up to `to`, are the range of the claims. All lists cover the run from its start. */
 export class Evidence {
   /** `{ node, term, won, ended }` */
   leaders = [];
@@ -51,10 +36,12 @@ export class Evidence {
   requests = [];
   /** The flights that have been lost, each with the `step` that first shows it so. */
   losses = [];
+  /** The requests that the caption names. Some claims refer to one of these without naming it. */
+  named = [];
   #lostIds = new Set();
 
   constructor(run, from, to) {
-    Object.assign(this, { from, to, setup: run.setup(), frames: Array.from({ length: to + 1 }, (_, step) => run.frame(step)) });
+    Object.assign(this, { run, from, to, setup: run.setup(), frames: Array.from({ length: to + 1 }, (_, step) => run.frame(step)) });
     this.last = this.frames[to];
     for (const frame of this.frames.slice(1)) this.#read(this.frames[frame.number - 1], frame);
   }
@@ -83,12 +70,12 @@ export class Evidence {
     }
   }
 
-  #readCommand({ event: { command, note }, number: step, calls, nodes }) {
+  #readCommand({ event: { command, note }, number: step, calls }) {
     if (note === undefined) this.commands.push({ step, command });
-    const kind = kindOf(command, nodes);
+    const kind = kindOf(command);
     if (kind === undefined) return;
     const call = calls.find(({ askedIn }) => askedIn === step)?.call;
-    this.requests.push({ step, node: command.node, kind, call, note, name: requestName({ kind }), label: requestLabel({ kind }, EN) });
+    this.requests.push({ step, node: command.node, kind, call, note });
   }
 
   #readRole({ number: step, event, facts }, before, after) {
@@ -122,7 +109,7 @@ export class Evidence {
     return this.leaders.filter(({ ended }) => ended === undefined || ended > this.from);
   }
 
-  /** A forecast may stand only where Raft's own rules hold. outcome/claims.test.ts checks forecasts by continuing runs. */
+  /** A forecast may stand only where Raft's own rules hold. */
   get allowsForecast() {
     return followsRaft(this.setup) && this.last.violations.length === 0;
   }
@@ -136,7 +123,8 @@ export class Evidence {
   }
 
   /** raftexample's writes and membership changes have no call, so their content identifies them. */
-  isEntryOf({ kind, call }, entry) {
+  isEntryOf({ kind, call, note }, entry) {
+    if (note !== undefined) return false;
     if (kind.type === 'change') return changesKey(changesIn(entry)) === changesKey(kind.changes);
     const found = requestIn(entry);
     return call === undefined ? found?.op.key === kind.op?.key && found?.op.value === kind.op?.value : found?.call === call;
@@ -159,11 +147,9 @@ export class Evidence {
     return this.frames.slice(request.step).some(({ number }) => this.holdersOf(request, number).length > 0);
   }
 
-  /** Returns the writes whose names begin with the words, including those of the steady client. */
-  writesNamed(words) {
-    const writes = [...this.calls.values()].filter(({ op }) => op.type !== 'get');
-    const requests = writes.map(({ call, askedIn, op }) => ({ call, step: askedIn, kind: { type: 'write', op } }));
-    return requests.filter((request) => requestName(request).startsWith(words));
+  /** Returns the request that a claim names. */
+  request({ frame }) {
+    return this.requests.find(({ step }) => step === frame);
   }
 
   callOf(request) {

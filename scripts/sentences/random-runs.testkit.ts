@@ -100,3 +100,25 @@ function movesOf(run, pick, isManual) {
     () => onNodes(pick(['pause', 'resume']), [asked()]),
   ];
 }
+
+/** Returns a run of the default cluster with nothing but writes, crashes and partitions. */
+export function ordinaryRun(seed) {
+  const random = new Random(seed, 8);
+  const pick = (items) => items[random.below(items.length)];
+  const run = new SettlingRun({}, seed);
+  const nodes = () => run.world.head.nodes;
+  const ids = nodes().map(({ id }) => id);
+  const moves = [
+    (round) => run.write(`${round}`),
+    (round) => run.write(`${round}`, pick(ids)),
+    () => run.give({ type: 'crash', node: pick([leaderOf(run.world.head)?.id ?? 1, pick(ids)]) }),
+    () => run.give(...nodes().flatMap(({ id, health }) => (health === 'down' ? { type: 'restart', node: id } : []))),
+    () => run.give({ type: 'partition', groups: Object.values(Object.groupBy(ids, () => pick([0, 1]))) }),
+    () => run.give({ type: 'heal-all' }),
+  ];
+  for (let round = 0; round <= 6; round += 1) {
+    run.settle();
+    if (round < 6) pick(moves)(round);
+  }
+  return run;
+}

@@ -1,79 +1,92 @@
-/** Checks every sentence of an outcome or a comparison against the frames. A sentence that no check recognises is reported too. */
+/** Checks every claim of an outcome, a scene or a comparison against the frames. */
 import { readVersus } from '#scenario';
-import { compareOutcomes } from '#view/compare';
-import { describeOutcome } from '#view/narrator';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
-import { CAUSE_CHECKS } from './cause-checks.testkit.ts';
-import { CHANGE_CHECKS } from './change-checks.testkit.ts';
-import { CONTRAST_CHECKS } from './contrast-checks.testkit.ts';
+import { comparisonSetupOf } from '../../src/view/compare/compared-outcome.ts';
+import { tell } from '../../src/view/narrator/tell.ts';
+import { tellComparison } from '../../src/view/narrator/tell-comparison.ts';
+import { pairRuler } from '../../src/view/narrator/words/comparison-text.ts';
+import { Words } from '../../src/view/narrator/words/words.ts';
+import { ZH } from '../../src/view/text/zh.ts';
+import { CHECKS, partsOf } from './checks/checks.testkit.ts';
 import { Evidence } from './evidence.testkit.ts';
-import { FAULT_CHECKS } from './fault-checks.testkit.ts';
-import { HISTORY_CHECKS } from './history-checks.testkit.ts';
-import { LIVENESS_CHECKS } from './liveness-checks.testkit.ts';
-import { REPAIR_CHECKS } from './repair-checks.testkit.ts';
-import { REQUEST_CHECKS } from './request-checks.testkit.ts';
-import { SCENE_CHECKS } from './scene-checks.testkit.ts';
-import { STATE_CHECKS } from './state-checks.testkit.ts';
-import { VIOLATION_CHECKS } from './violation-checks.testkit.ts';
 
-export const CHECKS = [
-  ...REQUEST_CHECKS,
-  ...HISTORY_CHECKS,
-  ...STATE_CHECKS,
-  ...CONTRAST_CHECKS,
-  ...VIOLATION_CHECKS,
-  ...SCENE_CHECKS,
-  ...FAULT_CHECKS,
-  ...CAUSE_CHECKS,
-  ...REPAIR_CHECKS,
-  ...CHANGE_CHECKS,
-  ...LIVENESS_CHECKS,
-].map(([keys, pattern, passes]) => ({
-  keys: keys.split(' '),
-  pattern: new RegExp(`^${pattern}$`, 'i'),
-  passes,
-}));
+/** Lists the claims together with all that they are made of. */
+export const flattened = (claims) => claims.flatMap((claim) => [claim, ...flattened(partsOf(claim))]);
+export const captionOf = ({ headline, reason, further }) => [...headline, ...reason, ...further];
+export const claimsOf = (told) => flattened([...captionOf(told), ...told.lines.flatMap(({ claims }) => claims)]);
 
 /** A check that finds no leader or no entry to look at has failed. */
-function holds({ pattern, passes }, evidence, claim) {
+export function holds(evidence, claim) {
   try {
-    return passes(evidence, ...pattern.exec(claim).slice(1));
+    return Boolean(CHECKS[claim.type](evidence, claim));
   } catch (error) {
-    if (error instanceof TypeError) return false;
+    if (error instanceof TypeError && claim.type in CHECKS) return false;
     throw error;
   }
 }
 
-/** Returns the problems of one sentence, or of the two clauses of a headline. */
-function problemsOfClaim(evidence, claim) {
-  const checks = CHECKS.filter(({ pattern }) => pattern.test(claim));
-  if (checks.some((check) => holds(check, evidence, claim))) return [];
-  const clauses = /^(.*?)(?:, and |: )(.*)$/.exec(claim)?.slice(1) ?? [];
-  const isComposed = clauses.length > 0 && clauses.every((clause) => CHECKS.some(({ pattern }) => pattern.test(clause)));
-  if (isComposed) return clauses.flatMap((clause) => problemsOfClaim(evidence, clause));
-  return [`${checks.length === 0 ? 'No check' : 'Untrue'}: ${claim}`];
+/** The words only make a problem readable. */
+export function untrueClaims(evidence, claims) {
+  const untrue = flattened(claims).filter((claim) => !holds(evidence, claim));
+  return untrue.map((claim) => `Untrue ${claim.type}: ${new Words(evidence.run, EN).plain([claim])}`);
 }
 
-export function problemsOfText(evidence, text) {
-  return text.split(/(?<=\.) /).flatMap((sentence) => problemsOfClaim(evidence, sentence.replace(/\.$/, '')));
+const NO_SERVICE = ['no-running-leader', 'no-node-leads', 'majority-down', 'majority-cut', 'between-leaders'];
+
+/** Returns whether the claim says that a leader serves at the end of the range; undefined if it says neither. */
+function saysServing({ type, service, statement }) {
+  if (type === 'service') return service === 'serving';
+  if (['serves-again', 'healthy', 'can-commit'].includes(type)) return true;
+  const denies = ['alone', 'impasse', 'joint-blocked', 'no-leader-after', 'removed-still-leads'].includes(type);
+  return denies || NO_SERVICE.includes(statement) ? false : undefined;
+}
+
+function disagreements(claims) {
+  const [yes, no] = [true, false].map((answer) => claims.find((claim) => saysServing(claim) === answer));
+  return yes && no ? [`${yes.type} and ${no.type} disagree about whether a leader serves`] : [];
+}
+
+/** The room of a caption depends on the language, so each may choose other claims. */
+export function tellInBoth(run, outcome) {
+  const told = [EN, ZH].map((text) => tell(run, outcome, new Words(run, text)));
+  const { from, to } = told[0].range;
+  const evidence = new Evidence(run, from, to);
+  const requests = told.flatMap((each) => flattened(captionOf(each))).flatMap(({ request, requests }) => request ?? requests ?? []);
+  evidence.named = requests.map((request) => evidence.request(request));
+  evidence.isScene = told[0].range.scene !== undefined;
+  evidence.next = run.frame(Math.min(run.ownCommands?.head() ?? to, to + 1));
+  return { told, evidence };
 }
 
 export function problemsOfOutcome(run, outcome) {
-  const evidence = new Evidence(run, outcome.from, outcome.to);
-  const { headline, lines } = describeOutcome(run, outcome, EN, { isWhole: true });
-  const ofLines = lines.flatMap(({ key, label, text }) => {
-    evidence.subjects = evidence.requests.filter(({ step }) => key === `request ${step}`);
-    evidence.lineKey = key;
-    return problemsOfText(evidence, text.text).map((problem) => `${problem} (${label})`);
+  const { told, evidence } = tellInBoth(run, outcome);
+  const [english, chinese] = told;
+  const [caption, lines] = [[...new Set([english, chinese].flatMap(captionOf))], english.lines.flatMap(({ claims }) => claims)];
+  const { state } = outcome;
+  const hasSettled = state !== undefined && state.isInterim !== true && !evidence.last.manual && evidence.leader;
+  return [
+    ...new Set(untrueClaims(evidence, [...caption, ...lines])),
+    ...disagreements(claimsOf(english)),
+    ...(hasSettled && evidence.requests.some((request) => evidence.willRetry(request)) ? ['Settled before a retry'] : []),
+  ];
+}
+
+/** Returns the claims of a comparison, and the evidence of both runs over the same time. */
+export function tellBothRuns(played) {
+  const comparison = tellComparison(comparisonSetupOf(played), played.frames, pairRuler(played.runs, EN));
+  const sides = played.runs.map((run, side) => new Evidence(run, 0, played.frames[side]));
+  const delay = played.alignment.delayAt(1, played.frames[1]) ?? 0;
+  const end = Math.max(sides[0].last.time, sides[1].last.time - delay);
+  for (const [side, evidence] of sides.entries()) Object.assign(evidence, { end: end + side * delay, other: sides[1 - side] });
+  return { ...comparison, sides };
+}
+
+export function untrueComparison({ headlines, rows, contrast, sides }) {
+  return sides.flatMap((evidence, side) => {
+    const claims = [...headlines[side], ...(contrast?.claims[side] ?? []), ...rows.flatMap(({ cells }) => cells[side]?.claims ?? [])];
+    return [...untrueClaims(evidence, claims), ...disagreements(flattened(claims))].map((problem) => `side ${side + 1}: ${problem}`);
   });
-  const isPremature =
-    outcome.state?.isInterim !== true &&
-    outcome.state &&
-    !evidence.last.manual &&
-    evidence.leader &&
-    evidence.requests.some((each) => evidence.willRetry(each));
-  return [...problemsOfText(evidence, headline.text), ...ofLines, ...(isPremature ? ['Settled before a retry'] : [])];
 }
 
 /** A frame's hash leaves out the clients, the violations and the cluster's own message loss. */
@@ -88,23 +101,9 @@ export async function problemsOfComparison(first, change) {
   const read = readVersus(change, first.scenario);
   if (!read.ok) return [];
   const played = await playComparison(first, read.versus);
-  const { headlines, lines, differs, contrast } = compareOutcomes(played, played.frames, EN);
-  const sides = played.runs.map((run, side) => new Evidence(run, 0, played.frames[side]));
-  const delay = played.alignment.delayAt(1, played.frames[1]) ?? 0;
-  const end = Math.max(sides[0].last.time, sides[1].last.time - delay);
-  const problems = sides.flatMap((evidence, side) => {
-    evidence.end = end + side * delay;
-    const ofLines = lines.flatMap(({ key, label, cells }) => {
-      const [own, other] = [evidence, sides[1 - side]].map(({ requests }) => requests.filter((request) => request.label === label));
-      Object.assign(evidence, { subjects: own, linesWithLabel: other.length, lineKey: key });
-      return cells[side] ? problemsOfText(evidence, cells[side].text.text).map((problem) => `${problem} (${label})`) : [];
-    });
-    evidence.lineKey = undefined;
-    const ofContrast =
-      contrast === undefined ? [] : problemsOfText(evidence, contrast.sentences[side].text.replace(/(?: only)? in this run/, ''));
-    return [...problemsOfText(evidence, headlines[side].text), ...ofContrast, ...ofLines].map((problem) => `side ${side + 1}: ${problem}`);
-  });
-  const areIdentical = identityOf(sides[0]) === identityOf(sides[1]);
-  const inventsDifference = areIdentical && (differs || headlines[0].text !== headlines[1].text);
-  return [...problems, ...(inventsDifference ? ['Identical runs differ'] : [])];
+  const comparison = tellBothRuns(played);
+  const { sides, differs, headlines } = comparison;
+  const readsTheSame = pairRuler(played.runs, EN).readsTheSame(headlines);
+  const inventsDifference = identityOf(sides[0]) === identityOf(sides[1]) && (differs || !readsTheSame);
+  return [...untrueComparison(comparison), ...(inventsDifference ? ['Identical runs differ'] : [])];
 }

@@ -13,8 +13,8 @@ interface SearchedRun {
   readonly hasEnded: () => boolean;
 }
 
-/** Steady writes must flow for this many election timeouts before a lower rate stands out from chance. */
-const TIMEOUTS_TO_JUDGE = 10;
+/** A lower rate of steady writes stands out from chance only after this many writes, or after this many election timeouts. */
+const TO_JUDGE = { writes: 30, timeouts: 10 };
 
 /** Returns a function that gives the frames, or else the run that must grow first. Each call reads only the new frames. */
 export function outcomeFinder(runs: Pair<SearchedRun>, alignment: Alignment): () => Pair<FrameNumber> | Side {
@@ -48,5 +48,6 @@ function isOutcome(run: NarratedRun, number: FrameNumber): boolean {
 
 function needsMoreWrites(run: NarratedRun, since: FrameNumber, step: FrameNumber): boolean {
   const [start, now] = [run.frame(since), run.frame(step)];
-  return hasFlowingWrites(now) && now.time - start.time < TIMEOUTS_TO_JUDGE * paceOf(run.setup()).election;
+  const hasFew = hasFlowingWrites(now) && (now.steady?.acknowledged ?? 0) < TO_JUDGE.writes;
+  return hasFew && now.time - start.time < TO_JUDGE.timeouts * paceOf(run.setup()).election;
 }

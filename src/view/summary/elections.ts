@@ -129,7 +129,8 @@ export class Elections {
   /** `latestTerm` is the highest term of any node at `to`. */
   between(from: FrameNumber, to: FrameNumber, latestTerm: Term): Pick<Summary, 'leaders' | 'campaigns' | 'failedTerms'> {
     // A node that crashes before it has saved its term can campaign in that term again.
-    const hasWonTerm = ({ node, term, isPreVote }: Campaign): boolean => !isPreVote && knownAt(this.#wins.get(term), to)?.node === node;
+    const won = new Set(this.#leaderships.slice(0, countUpTo(this.#leaderships, to)).map(({ node, term }) => `${node} ${term}`));
+    const hasWonTerm = ({ node, term, isPreVote }: Campaign): boolean => !isPreVote && won.has(`${node} ${term}`);
     const lost = this.#campaigns.filter(
       (campaign) => campaign.frame <= to && campaign.endedAt > from && !(campaign.isWon && campaign.endedAt <= to) && !hasWonTerm(campaign),
     );

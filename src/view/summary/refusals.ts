@@ -15,7 +15,6 @@ const PROPOSALS: Partial<Record<AnyFact['type'], RefusalReason>> = {
 };
 
 const TRANSFERS: Partial<Record<AnyFact['type'], RefusalReason>> = {
-  TransferDroppedNoLeader: 'no-leader',
   TransferToLearnerIgnored: 'learner',
   TransferToSelfIgnored: 'already-leader',
 };
@@ -34,11 +33,11 @@ export function dropReasonOf({ frame, after }: NodeChange): RefusalReason {
   return after.lead === 0 ? 'no-leader' : 'other';
 }
 
-/** Returns why the node has ignored a request for a transfer. A leader ignores an unknown target without reporting a fact. */
+/** Returns why the node has ignored a request for a transfer. No fact reports an unknown target, or a candidate that was asked. */
 export function transferRefusalOf({ frame, after }: NodeChange, target: NodeId): RefusalReason | undefined {
   const reported = frame.facts.map(({ type }) => TRANSFERS[type]).find(Boolean);
   const isUnknownTarget = isLeader(after) && !after.progress.some(({ id }) => id === target);
-  return reported ?? (isUnknownTarget ? 'not-voter' : undefined);
+  return reported ?? (isUnknownTarget ? 'not-voter' : after.lead === 0 ? 'no-leader' : undefined);
 }
 
 /** Returns why the leader has given up its transfer in this event. Unless another transfer or a membership change ended it, it timed out. */

@@ -31,6 +31,8 @@ const QUOTES: { readonly [Type in keyof QuotedFacts]: Quote<QuotedFacts[Type]> }
   nothing: ({ line }, { compare }) => compare.absent[line],
 };
 
+export const QUOTED_TYPES: readonly string[] = Object.keys(QUOTES);
+
 export function isQuoted(claim: Claim): claim is ClaimOf<keyof QuotedFacts> {
   return claim.type in QUOTES;
 }

@@ -1,15 +1,15 @@
 /**
- * The checks of the sentences that tell a violation. Each finds its event in the frames up to the step at which the sentence is shown.
- * The patterns are written out in the past tense, so a sentence that claims anything about the present has no check, and fails.
+ * Finds the event of a violation in the frames, for the claim about it and for the headline of its step. A check of a headline finds its event
+ * in the frames up to the step at which the sentence is shown. The patterns are written out in the past tense, so a sentence that
+ * claims anything about the present has no check, and fails.
  */
 import { entriesOf } from '#sim';
 import { EN } from '#view/text';
 import { entryName } from '../../src/view/log/cell-text.ts';
+import { halvesOf, isMajority } from './checks/shared.testkit.ts';
 import { entryOn, hasCommitted, isSame, lastEntryOf, leads } from './evidence.testkit.ts';
 import { NODE, NUMBER } from './patterns.testkit.ts';
 
-const halvesOf = ({ voters, votersOutgoing }) => [voters, votersOutgoing].filter((half) => half.length > 0);
-const isMajority = (conf, counts) => halvesOf(conf).every((half) => 2 * half.filter(counts).length > half.length);
 const membersOf = ({ voters, votersOutgoing, learners, learnersNext }) => JSON.stringify([voters, votersOutgoing, learners, learnersNext]);
 const valuesOf = ({ pairs }) => JSON.stringify([...pairs].sort());
 const isChange = ({ type }) => type !== 'EntryNormal';
@@ -204,40 +204,45 @@ const EVENTS = {
   'careful-placement': ['the placement driver exceeded a limit or endangered a majority', isRecorded],
 };
 
+function eventAt(run, step, id, index, term) {
+  const past = run.frames.slice(0, step + 1);
+  return { run, index, term, past, frame: past[step], before: run.node(id, step - 1), after: run.node(id, step) };
+}
+
+export function hasHappened(run, { property, frame, nodes, index, term }) {
+  const event = eventAt(run, frame, nodes[0], index, term);
+  return property === 'write-ahead' && index > 0 ? event.after.durable.last.index < index : EVENTS[property][1](event);
+}
+
 /** The monitor's record only says in which frame to look. */
-function eventCheck(key, property, [sentence, happened]) {
+function eventCheck(property, [sentence, happened]) {
   const fields = sentence.match(/NODE|INDEX|TERM/g) ?? [];
   const passes = (run, ...numbers) => {
     const { NODE: id, INDEX: index, TERM: term } = Object.fromEntries(fields.map((field, at) => [field, +numbers[at]]));
     const recorded = run.last.violations.filter((each) => each.property === property && (id === undefined || each.nodes[0] === id));
-    return recorded.some(({ frame: step }) => {
-      const past = run.frames.slice(0, step + 1);
-      return happened({ run, index, term, past, frame: past[step], before: run.node(id, step - 1), after: run.node(id, step) });
-    });
+    return recorded.some(({ frame }) => happened(eventAt(run, frame, id, index, term)));
   };
-  return [key, sentence.replace('NODE', NODE).replace(/INDEX|TERM/g, NUMBER), passes];
+  return [sentence.replace('NODE', NODE).replace(/INDEX|TERM/g, NUMBER), passes];
 }
 
 const violationsOf = ({ last }, property, id) => last.violations.filter((each) => each.property === property && each.nodes[0] === +id);
 const commandOn = (run, id, { frame }, index) => entryName(EN, entryOn(run.node(id, frame), +index));
 
-export const VIOLATION_CHECKS = [
-  ...Object.entries(EVENTS).map(([property, row]) => eventCheck(`harm.ofProperty.${property}`, property, row)),
-  eventCheck('harm.staleRead', 'fresh-reads', [
+const HEADLINES = [
+  ...Object.entries(EVENTS).map(([property, row]) => eventCheck(property, row)),
+  eventCheck('fresh-reads', [
     'a read returned a stale value at NODE',
     ({ run, frame }) => readsIn(run, frame).some((call) => call.result?.ok && run.isStale(call)),
   ]),
-  eventCheck('harm.nonVoterWon', 'elected-by-quorum', [
+  eventCheck('elected-by-quorum', [
     'NODE won term TERM although it was not a voter',
     ({ after, term }) => leads(after) && after.term === term && !halvesOf(after.conf).flat().includes(after.id),
   ]),
   [
-    'harm.twoLeaders',
     `two leaders in term ${NUMBER}: ${NODE} and ${NODE}`,
     (run, term, first, second) => first !== second && run.hasWon(+first, +term) && run.hasWon(+second, +term),
   ],
   [
-    'harm.wonWithout',
     String.raw`${NODE} won without the committed (\S*=.*)`,
     (run, id, write) =>
       violationsOf(run, 'leader-completeness', id).some((each) =>
@@ -251,7 +256,6 @@ export const VIOLATION_CHECKS = [
       ),
   ],
   [
-    'harm.appliedOther',
     `${NODE} applied (.*) as entry ${NUMBER}, but ${NODE} applied (.*)`,
     (run, id, own, index, other, theirs) =>
       violationsOf(run, 'state-machine-safety', id).some(
@@ -262,8 +266,14 @@ export const VIOLATION_CHECKS = [
       ),
   ],
   [
-    'harm.earlyAcknowledgement',
     `${NODE} acknowledged entry ${NUMBER} before saving it`,
     (run, id, index) => violationsOf(run, 'write-ahead', id).some(({ frame }) => run.node(id, frame).durable.last.index < +index),
   ],
-];
+].map(([pattern, passes]) => ({ pattern: new RegExp(`^${pattern}$`, 'i'), passes }));
+
+export const hasCheck = (clause) => HEADLINES.some(({ pattern }) => pattern.test(clause));
+
+export function isHeadlineTrue(run, headline) {
+  const clause = headline.replace(/\.$/, '');
+  return HEADLINES.some(({ pattern, passes }) => pattern.test(clause) && passes(run, ...pattern.exec(clause).slice(1)));
+}

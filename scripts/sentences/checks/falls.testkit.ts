@@ -1,12 +1,9 @@
-/** The checks of the sentences that say why a leader fell, or why none is elected. request-checks.testkit.ts explains the rows. */
+/** The checks of the claims that say why a leader fell, or why none is elected. */
 import { tickOf } from '#sim';
-import { lastEntryOf, runs } from './evidence.testkit.ts';
-import { linkOf } from './history-checks.testkit.ts';
-import { NODE, NUMBER } from './patterns.testkit.ts';
-import { isMajority } from './scene-checks.testkit.ts';
-import { isNewer } from './state-checks.testkit.ts';
+import { lastEntryOf, runs } from '../evidence.testkit.ts';
+import { failedSinceLeader } from './leaders.testkit.ts';
+import { isMajority, isNewer, linkOf } from './shared.testkit.ts';
 
-const LATEST = '(most recently, )?';
 const HEARTBEATS = ['MsgHeartbeat', 'MsgApp', 'MsgSnap'];
 
 /** The latest fall is that of the last leader, or of the one before it. */
@@ -14,7 +11,7 @@ const leadershipsOf = (run, id, isLatest) =>
   run.leaders
     .toSorted((a, b) => a.term - b.term)
     .slice(isLatest ? -2 : 0)
-    .filter(({ node }) => node === +id);
+    .filter(({ node }) => node === id);
 
 /**
  * Returns the follower's last timeout in the scene for each term of that leader. `heard` is the step at which its silence began, and `sent`
@@ -77,17 +74,17 @@ function heardNothing(run, { follower, leader, step }) {
   return last === undefined || run.frames[step].time - last.time >= timeout;
 }
 
-function hasStopped(run, isLatest, id, cause) {
-  const code = cause === 'an fsync failed' ? 'flush-failed' : 'disk-full';
-  return leadershipsOf(run, id, isLatest).some(({ ended }) => ended > run.from && run.node(id, ended).failure?.code === code);
+function hasStopped(run, { leader, isDiskFull, isLatest }) {
+  const code = isDiskFull ? 'disk-full' : 'flush-failed';
+  return leadershipsOf(run, leader, isLatest).some(({ ended }) => ended > run.from && run.node(leader, ended).failure?.code === code);
 }
 
 /** The candidate was first in the winner's term, and the voters that got its request and accept its log were too few. */
-function lostRequests(run, id, tooMany, kind) {
-  const type = kind === 'vote' ? 'MsgVote' : 'MsgPreVote';
+function lostRequests(run, { candidate: id, isPreVote, areAll }) {
+  const type = isPreVote ? 'MsgPreVote' : 'MsgVote';
   const winner = run.leaders.at(-1);
-  const isRequest = ({ message }) => message.type === type && message.from === +id && message.term === winner.term;
-  const isGrant = (reply) => reply.type === `${type}Resp` && reply.to === +id && reply.term === winner.term && !reply.reject;
+  const isRequest = ({ message }) => message.type === type && message.from === id && message.term === winner.term;
+  const isGrant = (reply) => reply.type === `${type}Resp` && reply.to === id && reply.term === winner.term && !reply.reject;
   const dropped = run.losses.filter((loss) => isRequest(loss) && FATES.dropped(loss) && loss.step > run.from);
   return dropped.some(({ sentIn }) => {
     const candidate = run.node(id, sentIn);
@@ -95,35 +92,24 @@ function lostRequests(run, id, tooMany, kind) {
     const arrivals = run.frames.filter(({ event: { flight } }) => flight?.sentIn === sentIn && isRequest(flight));
     const acceptsLog = (voter) => !isNewer(lastEntryOf(run.node(voter, sentIn)), lastEntryOf(candidate));
     const grants = run.frames.flatMap(({ event: { flight } }) => (flight && isGrant(flight.message) ? flight.message.from : []));
-    const isCounted = (voter) => voter === +id || (!deprived.includes(voter) && grants.includes(voter));
-    const wasFirst = winner.node !== +id && run.node(winner.node, sentIn).state === 'StateFollower';
+    const isCounted = (voter) => voter === id || (!deprived.includes(voter) && grants.includes(voter));
+    const wasFirst = winner.node !== id && run.node(winner.node, sentIn).state === 'StateFollower';
     return (
-      wasFirst &&
-      isMajority(candidate.conf, acceptsLog) &&
-      !isMajority(candidate.conf, isCounted) &&
-      (tooMany !== undefined || arrivals.length === 0)
+      wasFirst && isMajority(candidate.conf, acceptsLog) && !isMajority(candidate.conf, isCounted) && (!areAll || arrivals.length === 0)
     );
   });
 }
 
-/** Returns the terms after the last leader's in which nodes have campaigned, except the one that is still open. */
-export function failedSinceLeader(run) {
-  const lastLed = Math.max(0, ...run.leaders.map(({ term }) => term));
-  const latest = Math.max(...run.last.nodes.map(({ term }) => term));
-  const terms = run.campaigns.filter(({ isPreVote, term }) => !isPreVote && term > lastLed && term < latest).map(({ term }) => term);
-  return [...new Set(terms)].sort((a, b) => a - b);
-}
-
 const IS_SLOW = {
-  'high latency': (run) => run.last.links.some(({ from, to }) => linkOf(run, from, to).latency > run.setup.latency),
-  'slow disks': (run) => run.last.nodes.some(({ faults }) => faults.flushLatency > run.setup.flushLatency),
+  latency: (run) => run.last.links.some(({ from, to }) => linkOf(run, from, to).latency > run.setup.latency),
+  disks: (run) => run.last.nodes.some(({ faults }) => faults.flushLatency > run.setup.flushLatency),
 };
 
-/** In the latest failed elections, no candidate had the replies of a majority sooner than the sentence says, and no timeout was longer. */
-function wereVotesLate(run, slowness, least, timeout) {
+/** In the latest failed elections, no candidate had the replies of a majority sooner than the claim says, and no timeout was longer. */
+function wereVotesLate(run, { slowness, least, longestTimeout }) {
   const terms = failedSinceLeader(run).slice(-3);
   const wasQuick = ({ node, term, step }) => {
-    const deadline = run.frames[step].time + least * 1_000;
+    const deadline = run.frames[step].time + least;
     const replies = run.frames
       .filter(({ time, event }) => time < deadline && event.node === node)
       .map(({ event }) => event.flight?.message);
@@ -131,58 +117,40 @@ function wereVotesLate(run, slowness, least, timeout) {
       replies.some((reply) => reply?.type === 'MsgVoteResp' && reply.term === term && reply.from === id && !reply.reject);
     return isMajority(run.node(node, step).conf, (id) => id === node || hasVoted(id));
   };
-  const isShort = (node) => !runs(node) || !node.promotable || node.electionTimeout * tickOf(run.setup, node.faults) <= timeout * 1_000;
+  const isShort = (node) => !runs(node) || !node.promotable || node.electionTimeout * tickOf(run.setup, node.faults) <= longestTimeout;
   const campaigns = run.campaigns.filter(({ isPreVote, term }) => !isPreVote && terms.includes(term));
   return (
     terms.length === 3 &&
-    +least > +timeout &&
+    least > longestTimeout &&
     !campaigns.some(wasQuick) &&
     run.last.nodes.every(isShort) &&
     (IS_SLOW[slowness]?.(run) ?? true)
   );
 }
 
-const BLAMES = {
-  cut: `${NODE} timed out: its link from ${NODE} was cut`,
-  dropped: `${NODE} timed out: the heartbeats from ${NODE} were dropped`,
-  lost: `${NODE} timed out: the heartbeats from ${NODE} were lost`,
-  held: `${NODE} timed out: the heartbeats from ${NODE} were held`,
-  late: `${NODE} timed out: the heartbeats from ${NODE} were late`,
-  disk: `${NODE} timed out: ${NODE}’s slow disk stalled its heartbeats`,
+function waitedBehindSnapshot(run, silence) {
+  const isSnapshot = ({ status, message }) => status === 'flying' && message.type === 'MsgSnap' && silence.isHeartbeat(message);
+  return run.setup.oneConnection && run.frames[silence.step].flights.some(isSnapshot) && sharedFate(run, silence, 'late');
+}
+
+/** No message was missing, so only the clocks can have caused the timeout. */
+function hadFasterClock(run, silence) {
+  const [leaders, followers] = [silence.leader, silence.follower].map((id) => run.node(id, silence.step).faults.tickPerMille);
+  return followers < leaders && missedMessages(run, silence).every((states) => states[0].sentIn < silence.heard);
+}
+
+const CAUSES = { 'slow-disk': wasStalled, 'behind-snapshot': waitedBehindSnapshot, 'clock-skew': hadFasterClock };
+
+/** Returns the silence that bears a `timed-out` claim out. */
+export function blamedSilence(run, { follower, leader, cause, isLatest }) {
+  return silencesOf(run, isLatest, follower, leader).findLast((silence) => (CAUSES[cause] ?? sharedFate)(run, silence, cause));
+}
+
+export const FALL_CHECKS = {
+  'timed-out': blamedSilence,
+  'heard-nothing': (run, { follower, leader, isLatest }) =>
+    silencesOf(run, isLatest, follower, leader).some((each) => heardNothing(run, each)),
+  'leader-stopped': hasStopped,
+  'requests-dropped': lostRequests,
+  'late-votes': wereVotesLate,
 };
-
-function blamedSilence(run, fault, isLatest, follower, leader) {
-  const fits = (silence) => (fault === 'disk' ? wasStalled(run, silence) : sharedFate(run, silence, fault));
-  return silencesOf(run, isLatest, +follower, +leader).findLast(fits);
-}
-
-/** Returns the fault that a reason blames for a timeout, with that timeout's silence; undefined if it blames none. */
-export function blameIn(run, reason) {
-  for (const [fault, pattern] of Object.entries(BLAMES)) {
-    const words = new RegExp(`^${LATEST}${pattern}`, 'i').exec(reason)?.slice(1);
-    if (words !== undefined) return { fault, ...blamedSilence(run, fault, ...words) };
-  }
-  return undefined;
-}
-
-export const CAUSE_CHECKS = [
-  ...Object.entries(BLAMES).map(([fault, pattern]) => [
-    'scenes.reason.timedOut',
-    `${LATEST}${pattern}`,
-    (run, ...words) => blamedSilence(run, fault, ...words) !== undefined,
-  ]),
-  [
-    'scenes.reason.heardNothing',
-    `${LATEST}${NODE} heard nothing from ${NODE} for an election timeout`,
-    (run, isLatest, follower, leader) => silencesOf(run, isLatest, +follower, +leader).some((each) => heardNothing(run, each)),
-  ],
-  ['scenes.reason.stopped', `${LATEST}${NODE} stopped when (an fsync failed|its disk was full)`, hasStopped],
-  ['scenes.reason.droppedRequests', `${NODE} campaigned, but (too many of )?its (vote|pre-vote) requests were dropped`, lostRequests],
-  [
-    'scenes.reason.lateVotes',
-    `(?:with (high latency|slow disks), )?a majority’s votes take at least ${NUMBER} ms, but an election timeout is at most ${NUMBER} ms`,
-    wereVotesLate,
-  ],
-  ['scenes.clause.noLeader', 'no node leads', (run) => run.leader === undefined],
-  ['scenes.clause.failedElections', `so far, ${NUMBER} elections have failed`, (run, count) => failedSinceLeader(run).length === +count],
-];
