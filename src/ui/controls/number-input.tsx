@@ -52,6 +52,12 @@ export function NumberInput({ name, value, range, reason, onChange, onClear, ...
   const enter = (): void => {
     if (draft?.state === 'typing') setDraft({ ...draft, state: 'entered' });
   };
+  // Not every browser takes the focus from a field when a button is pressed, and that button must see the typed value.
+  useEffect(() => {
+    const enterOutside = ({ target }: Event): void => void (target !== input && enter());
+    document.addEventListener('pointerdown', enterOutside, true);
+    return () => document.removeEventListener('pointerdown', enterOutside, true);
+  });
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') enter();
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;

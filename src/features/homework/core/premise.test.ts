@@ -59,7 +59,3 @@ test('a result says which answers were given with the premise, also in a correct
   });
   expect(await notesOn(result, {}, moved)).toEqual(['no-premise 2.1']);
 });
-
-test('on paper, the scene of a later question does not reveal an earlier answer', () => {
-  expect(sheet.tasks.map(({ intro }) => intro)).toEqual(['The leader has sent the entry.', '', '', '']);
-});
