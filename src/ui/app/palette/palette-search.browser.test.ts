@@ -88,7 +88,7 @@ test.each([
 
 test.each([
   ['how do I slow down', 'Slower'],
-  ['how do I add a node', 'Add a node'],
+  ['how do I add a node', 'Add a new server'],
 ])('%j shows its command first, and Enter changes nothing', (typed, name) => {
   const { rows, needsChoice } = search(typed);
   expect([rows[0].name, needsChoice]).toEqual([name, true]);
