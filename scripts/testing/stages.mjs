@@ -65,3 +65,9 @@ export function selectStages({ quick, only, shard, ci, folder, isUnfiltered }) {
     .filter(({ name }) => name !== 'check' || shard.startsWith('1/'))
     .map((stage) => (stage.report === undefined ? stage : withArguments(stage, [`--shard=${shard}`])));
 }
+
+/** Returns the command that runs one stage again with the same tests and inputs. `seed` is the value of FLOTILLA_SEED. */
+export function repeatCommand(stage, { all, shard }, seed) {
+  const options = [all && '--all', shard !== undefined && `--shard=${shard}`, `--only=${stage}`].filter(Boolean);
+  return `FLOTILLA_SEED=${seed} npm test -- ${options.join(' ')}`;
+}

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
 import { REASONS_TO_OMIT } from './omitted-in-ci.ts';
 import { SLOW_TESTS } from './slow-tests.mjs';
+import { repeatCommand } from './stages.mjs';
 
 const TESTS = ['src', 'scripts'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
 const matching = (pattern) => TESTS.filter((path) => !path.endsWith('tiers.test.ts') && pattern.test(readFileSync(path, 'utf8')));
@@ -49,4 +50,16 @@ test('the tour and each guide have an end-to-end test', () => {
 test('property tests take their seed from one place', () => {
   expect(fc.readConfigureGlobal().seed).toBe(Number(process.env.FLOTILLA_SEED ?? 1));
   expect(matching(/\{ seed: \d+, numRuns|numRuns: [\w_]+, seed: \d/)).toEqual([]);
+});
+
+test('the command that repeats a failed stage keeps the seed, the inputs and the shard', () => {
+  expect(repeatCommand('slow', { all: true, shard: '3/8' }, '4711')).toBe('FLOTILLA_SEED=4711 npm test -- --all --shard=3/8 --only=slow');
+  expect(repeatCommand('e2e', { all: false }, 1)).toBe('FLOTILLA_SEED=1 npm test -- --only=e2e');
+});
+
+test('the nightly workflow runs each of its shards with all inputs', () => {
+  const workflow = readFileSync('.github/workflows/nightly.yml', 'utf8');
+  const count = Number(/SHARD: .*\/(\d+)$/m.exec(workflow)[1]);
+  expect(JSON.parse(/shard: (\[.*\])/.exec(workflow)[1])).toEqual(Array.from({ length: count }, (_, index) => index + 1));
+  expect(workflow).toContain('- run: npm test -- --all --shard="$SHARD"');
 });
