@@ -39,7 +39,7 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
 
   // This page was not visited while the site was up.
   const pages = manual.getByRole('navigation', { name: 'Pages' });
-  await pages.getByRole('link', { name: 'Reference', exact: true }).click();
+  await pages.getByText('Reference', { exact: true }).click();
   await pages.getByRole('link', { name: 'Scenario files' }).click();
   await manual.getByRole('navigation', { name: 'On this page' }).getByRole('link', { name: 'Commands' }).click();
   await expect(manual.getByRole('heading', { name: 'Commands', exact: true })).toBeInViewport();
@@ -51,11 +51,18 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
     .getByRole('link', { name: /Backup and recovery/ })
     .click();
   await expect(manual.getByRole('heading', { name: 'Backup and recovery' })).toBeInViewport();
-  await pages.getByRole('link', { name: 'Manual', exact: true }).click();
+  await pages.getByText('Start', { exact: true }).click();
   await pages.getByRole('link', { name: 'A ten-minute tour' }).click();
   await manual.locator('iframe').first().scrollIntoViewIfNeeded();
   await expect(manual.frameLocator('iframe >> nth=0').getByRole('button', { name: /^Node 1, / })).toBeVisible();
   expect({ failedRequests, strays: site.strays }).toEqual({ failedRequests: [], strays: [] });
+});
+
+test('the old addresses of the lists of pages lead to the contents', async ({ page }) => {
+  for (const name of ['Reference', 'Internals']) {
+    await page.goto(`./manual/${name.toLowerCase()}.html`, { waitUntil: 'commit' });
+    await expect(page.getByRole('heading', { name, exact: true })).toBeInViewport();
+  }
 });
 
 test('each screen opens its own page of the manual', { tag: '@windows' }, async ({ page, context }) => {

@@ -3,18 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
-import {
-  headingsOf,
-  isContents,
-  listedPages,
-  PARTS,
-  type Page,
-  parsePage,
-  readManual,
-  readPage,
-  resolveLink,
-  tokensOfType,
-} from './markdown.ts';
+import { headingsOf, INDEX, listedPages, type Page, parsePage, readManual, readPage, resolveLink, tokensOfType } from './markdown.ts';
 
 const MANUAL = readManual();
 const PAGES = [...MANUAL, readPage('README.md')];
@@ -59,9 +48,9 @@ test.each(PAGES.map((page) => [page.path, page] as const))('%s has no broken lin
   expect({ links: brokenLinks(page), paths: missingPaths(page) }).toEqual({ links: [], paths: [] });
 });
 
-test('every page has a row in the contents of one part, once', () => {
-  const listed = PARTS.flatMap(({ contents }) => listedPages(readPage(contents))).map(({ path }) => path);
-  expect(listed.sort()).toEqual(MANUAL.map(({ path }) => path).filter((path) => !isContents(path)));
+test('every page has a row in the contents, once', () => {
+  const listed = listedPages(readPage(INDEX)).map(({ path }) => path);
+  expect(listed.sort()).toEqual(MANUAL.map(({ path }) => path).filter((path) => path !== INDEX));
 });
 
 test('broken links and anchors are found', () => {

@@ -4,17 +4,8 @@ import { posix, resolve } from 'node:path';
 import { type MarkedToken, marked, type Token } from 'marked';
 
 export const ROOT = resolve(import.meta.dirname, '../..');
+/** The contents, in which every other page has a row. */
 export const INDEX = 'docs/README.md';
-/** The three parts of the docs. Every other page has a row in the contents of one of them. */
-export const PARTS: readonly { readonly name: string; readonly contents: string }[] = [
-  { name: 'Manual', contents: INDEX },
-  { name: 'Reference', contents: 'docs/reference.md' },
-  { name: 'Internals', contents: 'docs/internals.md' },
-];
-
-export function isContents(path: string): boolean {
-  return PARTS.some(({ contents }) => contents === path);
-}
 
 export interface Page {
   /** Relative to the repository, with forward slashes. */
@@ -89,7 +80,7 @@ export function resolveLink(page: Page, href: string): LinkTarget | undefined {
   return { path: file === '' ? page.path : posix.join(posix.dirname(page.path), file), anchor };
 }
 
-/** Returns the links that begin the rows of these tables, which is how a page of contents lists its pages. */
+/** Returns the links that begin the rows of these tables, which is how the contents list the pages. */
 export function listedPages(contents: Page, blocks: readonly Token[] = contents.blocks): readonly { path: string; title: string }[] {
   const firstCells = tokensOfType(blocks, 'table').flatMap(({ rows }) => rows.flatMap(([cell]) => cell?.tokens ?? []));
   return tokensOfType(firstCells, 'link').map(({ href, tokens }) => ({

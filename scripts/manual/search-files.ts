@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { NOTICES, notices } from '../build/third-party.ts';
-import { headingsOf, isContents, type Page, pageFileName, ROOT } from './markdown.ts';
+import { headingsOf, INDEX, type Page, pageFileName, ROOT } from './markdown.ts';
 
 const LIBRARY = resolve(ROOT, 'node_modules/minisearch/dist/es/index.js');
 
@@ -25,7 +25,7 @@ export function searchFiles(pages: readonly Page[]): readonly (readonly [name: s
 }
 
 export function searchSections(pages: readonly Page[]): readonly Section[] {
-  return pages.filter(({ path }) => !isContents(path)).flatMap(sectionsOf);
+  return pages.filter(({ path }) => path !== INDEX).flatMap(sectionsOf);
 }
 
 function sectionsOf(page: Page): readonly Section[] {

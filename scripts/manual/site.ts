@@ -7,9 +7,7 @@ import {
   type Heading,
   headingsOf,
   INDEX,
-  isContents,
   listedPages,
-  PARTS,
   type Page,
   pageFileName,
   plainText,
@@ -27,6 +25,12 @@ const MAX_NARROW_CELL = 60;
 /** So does a table with two columns whose first column would leave too little room for the second. */
 const MAX_NARROW_FIRST_CELL = 36;
 
+/** The pages that earlier releases published, and where their contents are now. */
+const REDIRECTS: Readonly<Record<string, string>> = {
+  'reference.html': 'index.html#reference',
+  'internals.html': 'index.html#internals',
+};
+
 /** Returns the contents of each file of the manual by its name. `policy` is the Content-Security-Policy of the pages. */
 export function renderManual(pages: readonly Page[], policy: string, fontFaces = ''): ReadonlyMap<string, string | Buffer> {
   const read = (path: string): Buffer => readFileSync(resolve(ROOT, path));
@@ -34,6 +38,7 @@ export function renderManual(pages: readonly Page[], policy: string, fontFaces =
     ['manual.css', `${fontFaces}\n${read('src/ui/styles/tokens.css')}\n${read('scripts/manual/manual.css')}`],
     ['theme.js', read('scripts/manual/theme.js')],
     ...searchFiles(pages),
+    ...Object.entries(REDIRECTS).map(([name, target]) => [name, renderRedirect(target, policy)] as const),
   ]);
   for (const page of pages) {
     files.set(pageFileName(page.path), renderPage(page, pages, policy));
@@ -80,23 +85,39 @@ ${renderNavigation(page, pages)}
 `;
 }
 
-/** The navigation names the three parts, and repeats the contents of the part that has the current page. */
+/** A redirect needs no script, and keeps a link for browsers that do not follow it. */
+function renderRedirect(target: string, policy: string): string {
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${escapeHtml(policy)}">
+<meta http-equiv="refresh" content="0; url=${target}">
+<title>Flotilla docs</title>
+<link rel="icon" type="image/svg+xml" href="../favicon.svg">
+</head>
+<body><a href="${target}">This page has moved.</a></body>
+</html>
+`;
+}
+
+/** The navigation repeats the sections of the contents. Only the section of the current page is unfolded, or else the first. */
 function renderNavigation(current: Page, pages: readonly Page[]): string {
-  const contents = pages
-    .filter(({ path }) => isContents(path))
-    .find((page) => page === current || listedPages(page).some(({ path }) => path === current.path));
-  const item = (path: string, title: string): string => {
-    const state = path === current.path ? ' aria-current="page"' : path === contents?.path ? ' aria-current="true"' : '';
-    return `<li><a href="${escapeHtml(pageFileName(path))}"${state}>${escapeHtml(title)}</a></li>`;
-  };
-  const parts = PARTS.map((part) => item(part.contents, part.name));
-  const sections = (contents?.blocks ?? []).map((block, at, blocks) => {
-    if (contents === undefined || block.type !== 'table') return '';
+  const contents = pages.find(({ path }) => path === INDEX);
+  const sections = (contents?.blocks ?? []).flatMap((block, at, blocks) => {
+    if (contents === undefined || block.type !== 'table') return [];
     const heading = blocks.slice(0, at).findLast((earlier) => earlier.type === 'heading');
-    const items = listedPages(contents, [block]).map(({ path, title }) => item(path, title));
-    return `<h2>${escapeHtml(plainText(heading?.tokens ?? []))}</h2><ul>${items.join('')}</ul>`;
+    return { name: plainText(heading?.tokens ?? []), listed: listedPages(contents, [block]) };
   });
-  return `<nav class="pages" aria-label="Pages"><ul class="parts">${parts.join('')}</ul>${sections.join('')}</nav>`;
+  const unfolded = sections.find(({ listed }) => listed.some(({ path }) => path === current.path)) ?? sections[0];
+  const html = sections.map((section) => {
+    const items = section.listed.map(({ path, title }) => {
+      const state = path === current.path ? ' aria-current="page"' : '';
+      return `<li><a href="${escapeHtml(pageFileName(path))}"${state}>${escapeHtml(title)}</a></li>`;
+    });
+    return `<details${section === unfolded ? ' open' : ''}><summary>${escapeHtml(section.name)}</summary><ul>${items.join('')}</ul></details>`;
+  });
+  return `<nav class="pages" aria-label="Pages">${html.join('')}</nav>`;
 }
 
 function renderContents(headings: readonly Heading[]): string {
@@ -111,7 +132,7 @@ function createRenderer(page: Page, pages: readonly Page[], headings: readonly H
   return {
     heading({ depth, tokens }) {
       const html = `<h${depth} id="${headings[headingCount++]?.id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
-      return depth === 1 && !isContents(page.path) ? html + renderContents(headings) : html;
+      return depth === 1 && page.path !== INDEX ? html + renderContents(headings) : html;
     },
     link({ href, tokens }) {
       const label = this.parser.parseInline(tokens);
