@@ -47,8 +47,11 @@ function problemsOfScene({ told, evidence }, changes) {
 
 test('every important change of a scene is told truly, and a quiet scene gains no sentence', () => {
   const kinds = new Set();
-  // Few scenes end during a lag, or have a repeated request, so the last runs of each list supply these.
-  const runs = [...[...seeds(36), 68, 89].map((seed) => [changingRun, seed]), ...[...seeds(21), 31].map((seed) => [secondHalfRun, seed])];
+  // Few scenes end during a lag, or have a repeated request or a node that is added during a partition, so the last runs of each list supply these.
+  const runs = [
+    ...[...seeds(36), 68, 89].map((seed) => [changingRun, seed]),
+    ...[...seeds(21), 31, 1_378].map((seed) => [secondHalfRun, seed]),
+  ];
   const problems = runs.flatMap(([makeRun, seed]) =>
     scenesOf(makeRun, seed).flatMap((scene) => {
       // After a violation, the narrator tells only its harm.
@@ -76,8 +79,9 @@ test('every important change of a scene is told truly, and a quiet scene gains n
 
 test('a scene of writes, crashes and partitions has no sentence about a notable fact or a request’s history', () => {
   const scenes = seeds(24).flatMap((seed) => scenesOf(ordinaryRun, seed));
+  // A recovery only replaces a headline which would say that nothing has happened.
   const gained = scenes.flatMap(({ name, told }) =>
-    captionOf(told).flatMap(({ type, kind }) => (type in HISTORY_EN ? `${name}: ${kind ?? type}` : [])),
+    captionOf(told).flatMap(({ type, kind }) => (type in HISTORY_EN && type !== 'recovered' ? `${name}: ${kind ?? type}` : [])),
   );
   expect(scenes.length).toBeGreaterThan(50);
   expect(gained).toEqual([]);

@@ -32,7 +32,7 @@ export function untrueClaims(evidence, claims) {
   return untrue.map((claim) => `Untrue ${claim.type}: ${new Words(evidence.run, EN).plain([claim])}`);
 }
 
-const NO_SERVICE = ['no-running-leader', 'no-node-leads', 'majority-down', 'majority-cut', 'between-leaders'];
+const NO_SERVICE = ['no-running-leader', 'no-node-leads', 'majority-down', 'majority-cut', 'between-leaders', 'majority-gone'];
 
 /** Returns whether the claim says that a leader serves at the end of the range; undefined if it says neither. */
 function saysServing({ type, service, statement }) {

@@ -56,6 +56,14 @@ export const CHECKS = {
     const win = run.leaders.findLast((leader) => leader.node === node);
     return leads(run.node(node)) && (term === undefined || win.term === term) && refusal.requests.every(({ frame }) => frame < win.won);
   },
+  'result-before-win': (run, { claim, node }) => {
+    const { won } = run.leaders.findLast((leader) => leader.node === node);
+    const endsEarlier = (request) =>
+      (run.commitsOf(request)[0]?.step ?? Infinity) < won ||
+      run.callOf(request)?.endedAt <= run.frames[won].time ||
+      run.frames[request.step].http;
+    return leads(run.node(node)) && (claim.requests ?? [claim.request]).map((request) => run.request(request)).every(endsEarlier);
+  },
   'leader-with-writes': hasParts,
   'in-this-run': hasParts,
   'only-in-this-run': hasParts,

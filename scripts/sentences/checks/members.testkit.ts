@@ -1,4 +1,4 @@
-/** The checks of claims about configurations and snapshots. */
+/** The checks of claims about configurations, snapshots and restarts. */
 import { changesIn } from '#sim';
 import { installersOf, lacks } from '../changes-oracle.testkit.ts';
 import { leads, runs } from '../evidence.testkit.ts';
@@ -83,4 +83,23 @@ export const MEMBER_CHECKS = {
   'took-snapshot': (run, { node, index }) => tookSnapshot(run, node, index),
   'snapshots-taken': (run, { nodes, index }) => nodes.every((id) => tookSnapshot(run, id, index)),
   outrun: isOutrun,
+  'snapshot-resent': (run, { node }) => {
+    const { step } = run.losses.find(({ message }) => message.type === 'MsgSnap' && message.to === node);
+    return (
+      run.factsOf('SnapshotSent').some((each) => each.step >= step && each.fact.progress.id === node) && installersOf(run).includes(node)
+    );
+  },
+  recovered: (run, { nodes, snapshot }) =>
+    nodes.every((id) =>
+      run
+        .factsOf('Recovered')
+        .some(({ step, node, fact }) => step > run.from && node === id && (snapshot === 0 || fact.snapshot.index === snapshot)),
+    ),
+  'vote-remembered': (run, { node, term, candidate }) => {
+    const { step } = run
+      .factsOf('VoteRejected')
+      .findLast((each) => each.node === node && each.fact.candidate === candidate && each.fact.term === term);
+    const voted = run.frames.find(({ nodes }) => nodes[node - 1]?.term === term && nodes[node - 1].vote !== 0).nodes[node - 1];
+    return voted.incarnation < run.node(node, step).incarnation && voted.vote === run.node(node, step).vote;
+  },
 };

@@ -1,8 +1,8 @@
 /** The checks of claims about retries, repeated entries, and how a read was served. */
 import { entriesOf } from '#sim';
-import { entryOn, leads, requestIn } from '../evidence.testkit.ts';
+import { entryOn, isSame, leads, requestIn } from '../evidence.testkit.ts';
 import { forwardOf, isHandedOver, REFUSALS, timedOut } from './requests.testkit.ts';
-import { isOk, linkOf, ofRequest, statusOf } from './shared.testkit.ts';
+import { isDiscarded, isOk, linkOf, ofRequest, statusOf } from './shared.testkit.ts';
 
 export const retriesOf = (run, { call }) => run.frames.filter(({ event }) => event.type === 'retry' && event.call === call);
 const appliedAt = (run, { call }, type) => [...new Set(run.factsOf(type).flatMap(({ fact }) => (fact.call === call ? fact.index : [])))];
@@ -96,6 +96,27 @@ export const REQUEST_HISTORY_CHECKS = {
     return run.requests.some((request) => request.kind.to === to && isHandedOver(run, request) && gaveUpFirst(run, request));
   },
   'slow-copy': ofRequest(wasSlow),
+  'awaited-newcomer': ofRequest((run, request, { node, time }) => {
+    const [{ step, entry }] = run.commitsOf(request);
+    const appended = run.frames.find(({ nodes }) => nodes.some((each) => isSame(entryOn(each, entry.index), entry)));
+    const isDecisive = run.frames[step].event.flight.message.from === node && run.frames[step].time - appended.time === time;
+    return (
+      isDecisive && !run.node(request.node, run.from).conf.voters.includes(node) && run.node(node, appended.number).commit < entry.index - 1
+    );
+  }),
+  'on-learners': ofRequest((run, request, { nodes }) =>
+    nodes.every((id) => run.holdersOf(request).includes(id) && run.last.nodes.some(({ conf }) => conf.learners.includes(id))),
+  ),
+  'configuration-in-use': ofRequest(
+    (run, request, { nodes }) => run.setup.membership === 'paper' && nodes.every((id) => run.holdersOf(request).includes(id)),
+  ),
+  'configuration-undone': ofRequest((run, request) => run.setup.membership === 'paper' && isDiscarded(run, request)),
+  'target-caught-up': (run, { node, to }) =>
+    run.factsOf('TimeoutNowAfterCatchUp').some((each) => each.node === node && each.fact.transferee === to),
+  'sent-as-new': ofRequest((run, request) => {
+    const equals = run.requests.filter(({ kind }) => JSON.stringify(kind) === JSON.stringify(request.kind));
+    return equals.filter((each) => appliedAt(run, each, 'Applied').length > 0).length > 1;
+  }),
   'keeps-tail': (run, { node, index }) => {
     const entry = entryOn(run.node(node), index);
     return run.node(node).commit < index && requestIn(entry) !== undefined && entryOn(run.leader, index) === undefined;

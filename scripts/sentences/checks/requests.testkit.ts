@@ -225,6 +225,7 @@ export const REQUEST_CHECKS = {
   'write-lost': isLost,
   'won-without': ofRequest((run, request, { node }) => isOk(run, request) && run.wonWithout(node, request)),
   'steady-acknowledged': (run, { count }) => isSteadyCount(run, count),
+  'steady-total': (run, { count }) => steadyRequests(run).filter((request) => isOk(run, request)).length === count,
   'steady-discarded': hasDiscarded,
 
   'committed-by': ofEntries(wasOnMajority),

@@ -50,6 +50,7 @@ const STATEMENTS = {
   joint: ({ leader }) => leader.conf.votersOutgoing.length > 0,
   interrupted: (run) => run.next.event.type === 'command',
   'between-leaders': (run) => serverAt(run, run.last) === undefined && hasMajority(run, run.last),
+  'majority-gone': (run) => !hasMajority(run, run.last) && run.leaders.at(-1).won > run.from,
   'no-election': isForecast,
   'no-vote-left': ({ last }) => {
     const term = Math.max(...last.nodes.map((node) => node.term));

@@ -9,6 +9,7 @@ import { hasOutcomes } from '../summary/summary.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { afterBoots } from './commands/situation.ts';
 import { commandScenesOf, type GivenCommand } from './range/command-scenes.ts';
+import { keyStepsBetween } from './range/key-steps.ts';
 import { sceneOutcome } from './range/scene-outcome.ts';
 import { type SceneRow, sceneRows } from './scene-rows.ts';
 import { newsOf } from './tell.ts';
@@ -47,10 +48,13 @@ export function rowStory(run: NarratedRun, row: SceneRow, head: FrameNumber): Ro
   const commands = scenes.flatMap((scene) => scene.commands);
   const events = hasOutcomes(run.setup()) ? run.keyEvents() : undefined;
   const stepsOf = (kinds: readonly EventKind[], after: FrameNumber): readonly FrameNumber[] =>
-    events?.frames().filter((step) => step > after && step <= end && kinds.includes(events.at(step)?.kind as EventKind)) ?? [];
+    events === undefined ? [] : keyStepsBetween(events, after, end).filter((step) => kinds.includes(events.at(step)?.kind as EventKind));
   const [firstTurn] = stepsOf(TURNS, row.first.start);
   const decided = firstTurn === undefined ? end : (events?.at(firstTurn)?.decision ?? firstTurn);
-  const given = row.first.commands.filter(({ frame }, at) => at === 0 || frame <= decided);
+  // Commands that were given at one instant, such as two rival elections, belong to one set-up.
+  const isAtTurn = (step: FrameNumber): boolean =>
+    run.frame(decided).event.type === 'command' && run.frame(step).time === run.frame(decided).time;
+  const given = row.first.commands.filter(({ frame }, at) => at === 0 || frame <= decided || (frame < end && isAtTurn(frame)));
   const last = afterBoots(run, (given.at(-1) as GivenCommand).frame);
   const news = events && row.result && newsOf(run, sceneOutcome(run, row.last, end));
   const termAt = (step: FrameNumber): number => Math.max(...run.frame(step).nodes.map(({ term }) => term));

@@ -78,8 +78,10 @@ function markOfType({ type, frame, parts }: Moment, state: Frame, text: Catalogu
     case 'read':
     case 'read-request':
       return isCommanded ? { type: 'act', frame, label: words.read } : undefined;
-    case 'refused':
     case 'writes':
+      // A series of commands in etcd's terminal may only read.
+      return { type: 'act', frame, label: first.type === 'printed' || first.type === 'typed' ? words.typed : words.writes };
+    case 'refused':
     case 'fault':
     case 'split':
     case 'pause':

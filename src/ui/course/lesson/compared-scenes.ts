@@ -109,6 +109,8 @@ function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catal
   const { text: headline, detail } = outcomeHeadline(open, outcome, labels, text);
   if (outcome.contrast === undefined && outcome.remark?.type !== 'inconclusive') return sharedResult(outcome, labels, headline, text);
   // The second run is the one that the lecturer has changed, so its result is the news.
+  const result = outcome.contrast && STORY_WORDS[text.language].resultWith(labels[1].split(' · '), outcome.contrast.sentences[1].text);
+  if (result !== undefined && fitsHeading(result)) return { name: result, note: outcome.contrast?.side === 1 ? detail : headline };
   if (detail.startsWith(labels[1]) && fitsHeading(detail)) return { name: detail, note: headline };
   if (fitsHeading(headline)) return { name: headline, note: detail };
   return { name: outcome.contrast === undefined ? text.compare.label : text.situation.differ, note: sentences([headline, detail]) };

@@ -88,7 +88,7 @@ test('Next scene announces a command only while it lies ahead', async () => {
   expect(headlineAt(scene.start - 1)).toMatch(/^Next: /);
   const after = scene.commands.at(-1).frame + 1;
   expect(session.frame(after).manual).toBe('busy');
-  expect(headlineAt(after)).toBe('Playing to the next scene');
+  expect(headlineAt(after)).toMatch(/^(The leader, n|N)ode \d/);
 });
 
 test('within a scene in Manual, Next scene narrates as Play does', async () => {

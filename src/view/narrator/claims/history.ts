@@ -36,6 +36,17 @@ export interface HistoryFacts {
   'late-handover': { node: NodeId; to: NodeId };
   'slow-copy': { request: Request; node: NodeId; time: VirtualTime };
 
+  'awaited-newcomer': { request: Request; node: NodeId; time: VirtualTime };
+  'on-learners': { request: Request; nodes: readonly NodeId[] };
+  'configuration-in-use': { request: Request; nodes: readonly NodeId[] };
+  'configuration-undone': { request: Request };
+  'target-caught-up': { node: NodeId; to: NodeId };
+  'sent-as-new': { request: Request };
+
+  /** `snapshot` is 0 if there is none, or if several nodes have restarted. */
+  recovered: { nodes: readonly NodeId[]; snapshot: Index };
+  'vote-remembered': { node: NodeId; term: Term; candidate: NodeId };
+  'snapshot-resent': { node: NodeId };
   'snapshots-taken': { nodes: readonly NodeId[]; index: Index };
   /** The leader had compacted its log further by the time that each of these snapshots arrived. */
   outrun: { node: NodeId; count: number };

@@ -30,6 +30,8 @@ export interface RequestFacts {
   'write-lost': { request: Request; isAcknowledged: boolean };
   'won-without': { request: Request; node: NodeId };
   'steady-acknowledged': { count: number };
+  /** It counts from the start of the run, because a scene can end long before the next one begins. */
+  'steady-total': { count: number };
   'steady-discarded': { count: number };
 
   // How a request was committed. `majority` is empty unless it matters which nodes made it.

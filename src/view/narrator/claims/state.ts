@@ -7,14 +7,24 @@ import type { Request } from './requests.ts';
 
 /** The statements that name no node. */
 export type Statement =
-  | ('no-running-leader' | 'no-node-leads' | 'majority-down' | 'majority-cut' | 'not-started' | 'joint' | 'interrupted' | 'between-leaders')
+  | (
+      | 'no-running-leader'
+      | 'no-node-leads'
+      | 'majority-down'
+      | 'majority-cut'
+      | 'not-started'
+      | 'joint'
+      | 'interrupted'
+      | 'between-leaders'
+      | 'majority-gone'
+    )
   | ('no-election' | 'no-vote-left' | 'no-commit' | 'lacks-acknowledgements' | 'leader-stays' | 'old-heartbeats-ignored')
   | ('heartbeat-helps' | 'write-commits' | 'write-replaces' | 'write-confirms');
 
 /** Raft's rules, which need no evidence from a run. */
 export type Rule =
   | ('one-vote' | 'better-log' | 'needs-timeout' | 'awaits-timeout' | 'stale-until' | 'own-term-only' | 'joint-stays')
-  | ('sends-entries' | 'sends-snapshot' | 'commit-beyond-log');
+  | ('sends-entries' | 'sends-snapshot' | 'commit-beyond-log' | 'joins-by-change');
 
 /** `write` is the entry, if it can be named by its write. */
 export interface NamedEntry {

@@ -3,6 +3,7 @@ import type { EventKind, FrameNumber } from '#sim';
 import type { NarratedRun } from '../../step/run.ts';
 import type { Findings } from '../choose/choose.ts';
 import type { Claim } from '../claims/claim.ts';
+import { keyStepsBetween } from '../range/key-steps.ts';
 import { twoSentences } from './reasons/choices.ts';
 
 /** The most important first. `printed` is any step at which a command of the terminal prints something. */
@@ -13,7 +14,7 @@ const IMPLIED: readonly EventKind[] = ['configuration', 'step-down', 'commit'];
 /** Returns undefined if nothing has happened after the step `from`, up to and including `to`. */
 export function keyStepFindings(run: NarratedRun, from: FrameNumber, to: FrameNumber): Findings | undefined {
   const events = run.keyEvents();
-  const steps = events.frames().filter((step) => step > from && step <= to);
+  const steps = keyStepsBetween(events, from, to);
   const isOfKind = (step: FrameNumber, kind: EventKind): boolean =>
     kind === 'printed' ? run.frame(step).facts.some(({ type }) => type === 'Printed') : events.at(step)?.kind === kind;
   const latest = RESULTS.flatMap((kind) => {

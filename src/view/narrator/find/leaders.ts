@@ -94,8 +94,8 @@ export function stayingLeader(range: Range): readonly Claim[] {
   const ledThroughout =
     leadership.frame <= start && summary.leaders.every(({ end }) => end === undefined || end.frame <= start || isHalt(end));
   const leader: Claim = { type: ledThroughout ? 'led-throughout' : 'leads', node, role: 'leader', covers };
-  const { event } = run.frame(since);
-  const newcomers = event.type === 'command' && event.command.type === 'add-machine' ? newcomersOf(frame) : [];
+  const hasNewNode = frame.nodes.length > run.frame(range.scene === undefined ? Math.max(0, since - 1) : summary.from).nodes.length;
+  const newcomers = hasNewNode ? newcomersOf(frame) : [];
   const winners = summary.leaders.filter((each) => each.frame >= since).map((each) => each.node);
   const lost = summary.campaigns.filter((each) => each.frame >= since && each.node !== node && !winners.includes(each.node));
   const rivals = summary.commands.length === 0 ? [] : lost.map((each) => each.node);

@@ -6,6 +6,7 @@ import { accountsAround } from '../../summary/account.ts';
 import type { Candidate, Claim } from '../claims/claim.ts';
 import { nodesOf } from '../claims/instances.ts';
 import type { GivenCommand } from '../range/command-scenes.ts';
+import { keyStepsBetween } from '../range/key-steps.ts';
 import { caughtUp, changesOf } from './changes.ts';
 import { catchUp, coverOfOverwrites, isStaged, repairs, repairsIn } from './followers.ts';
 import { isSound, type Range } from './range.ts';
@@ -92,19 +93,16 @@ function stepAfter(run: NarratedRun, { frame, command }: GivenCommand, to: Frame
     return stateAt(frame - 1) !== 'StateProbe' && stateAt(frame) === 'StateProbe' ? frame : undefined;
   }
   if (command.type === 'timeout') return mostImportantStep(run, frame, to);
-  return SENDINGS.has(command.type) ? keySteps(run, frame, to).findLast((step) => isArrival(run, step, command)) : undefined;
+  return SENDINGS.has(command.type)
+    ? keyStepsBetween(run.keyEvents(), frame, to).findLast((step) => isArrival(run, step, command))
+    : undefined;
 }
 
 function mostImportantStep(run: NarratedRun, from: FrameNumber, to: FrameNumber): FrameNumber | undefined {
   if (run.frame(from).manual === undefined) return undefined;
-  const steps = keySteps(run, from, to);
+  const steps = keyStepsBetween(run.keyEvents(), from, to);
   const latestOfEachKind = AFTER_HEARTBEAT.map((kind) => steps.findLast((step) => run.keyEvents().at(step)?.kind === kind));
   return latestOfEachKind.find((step) => step !== undefined);
-}
-
-function keySteps(run: NarratedRun, from: FrameNumber, to: FrameNumber): readonly FrameNumber[] {
-  const steps = run.keyEvents().frames();
-  return steps.filter((step) => step > from && step <= to);
 }
 
 /** True if the command's message, or a copy of it, arrives. A late heartbeat is told better by the leader that has stayed. */

@@ -87,7 +87,7 @@ export function refusalBeforeWin(range: Range, since: FrameNumber, refused: read
     refusal,
     node: winner.node,
     term: predecessor !== undefined && predecessor.node !== winner.node ? undefined : winner.term,
-    role: 'refused-before-win',
+    role: 'before-win',
     about: { ...refusal.about, ...win.about },
     covers: [...(win.covers ?? []), ...(refusal.covers ?? [])],
     isUrgent: true,

@@ -73,7 +73,7 @@ test('a leader that wins again keeps the sentence about its step-down', () => {
 });
 
 test.each([
-  ['a write', [slowDisk(400_000, 3), write(7)], /A majority voted/],
+  ['a write', [slowDisk(400_000, 3), write(7)], /Node 3 committed x=7/],
   ['a write whose client gives up', [slowDisk(2_000_000, 3), write(7)], /The client that sent x=7 got no response/],
   ['steady writes', [writeEvery(50_000), slowDisk(400_000, 3)], /A majority voted/],
 ])('a slow disk is named when %s makes the leader wait for it', (_, moves, second) => {

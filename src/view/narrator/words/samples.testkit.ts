@@ -132,6 +132,7 @@ const VARIANTS = {
     { service: { node: 1 }, isRaftexample: true },
   ],
   'read-waited': ['commit', 'apply'].flatMap((waitsFor) => both('isOver').map((facts) => ({ ...facts, waitsFor }))),
+  recovered: [{ nodes: [2] }, { snapshot: 0 }],
   'read-was-earlier': [{ write: WRITE, value: '0' }],
   notes: [...NOTE_KINDS.flatMap(notesOf), { ...notesOf('SnapshotTaken')[1], isEarlier: true }],
   'disjoint-majorities': [undefined, 4].map((index) => ({ index, other: 1, majority: [1, 2], votes: [3, 4, 5] })),
@@ -184,11 +185,11 @@ const VARIANTS = {
   statement: each('statement', [
     ...['no-running-leader', 'no-node-leads', 'majority-down', 'majority-cut', 'not-started', 'joint', 'interrupted', 'no-election'],
     ...['no-vote-left', 'no-commit', 'lacks-acknowledgements', 'leader-stays', 'old-heartbeats-ignored', 'heartbeat-helps'],
-    ...['write-commits', 'write-replaces', 'write-confirms', 'between-leaders'],
+    ...['write-commits', 'write-replaces', 'write-confirms', 'between-leaders', 'majority-gone'],
   ]),
   rule: each('rule', [
     ...['one-vote', 'better-log', 'needs-timeout', 'awaits-timeout', 'stale-until', 'own-term-only', 'joint-stays', 'sends-entries'],
-    ...['sends-snapshot', 'commit-beyond-log'],
+    ...['sends-snapshot', 'commit-beyond-log', 'joins-by-change'],
   ]),
   'no-winner': both('isSplit'),
   votes: each('votes', [

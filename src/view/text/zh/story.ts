@@ -60,7 +60,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     printedTable: (node) => `${ref.node(node)} 以表格响应`,
     writes: '客户端持续写入',
     writesAtOnce: '客户端同时发出多个写入',
-    commands: '客户端持续发送命令',
+    commands: '终端中又执行了一些命令',
     noMajority: '选举已多次失败',
     keepsCampaigning: (ids, leader) => `${nodes(ids)}不断竞选，但${ref.node(leader)} 仍是领导者`,
     win: (node, term) => `${ref.node(node)} 当选任期 ${term} 的领导者`,

@@ -65,7 +65,7 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
   if (group !== undefined) return requestReason(scope, group);
   if (subject.role === 'own-result') return ownResultReason(scope, subject);
   if (subject.type === 'catch-up') return catchUpReason(scope, subject.way);
-  if (subject.type === 'not-members') return { type: 'not-yet-member', node: subject.nodes.at(-1) ?? 0 };
+  if (subject.type === 'not-members') return rule('joins-by-change');
   switch (subject.role) {
     case 'takeover':
       return takeoverReason(scope, scope.winner as Leadership);
@@ -99,7 +99,7 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
 function changeReason(scope: SceneScope, change: Claim): Reason {
   const leader = leaderOf(scope.frame);
   if (change.type === 'behind') return stalledFollower(scope, (id) => change.parts.some(({ node }) => node === id));
-  if (change.covers?.includes('service') && isRunning(leader)) return countOfVoters(scope, leader);
+  if ((change.type === 'recovered' || change.covers?.includes('service')) && isRunning(leader)) return countOfVoters(scope, leader);
   const stop = change.type === 'notes' ? change.parts.map(({ subject }) => subject).find((fact) => fact.type === 'Stopped') : undefined;
   if (stop !== undefined && hasLostEntries(stop.failure)) return rule('commit-beyond-log');
   if (stop === undefined && !change.covers?.includes('no-majority')) return undefined;

@@ -65,7 +65,7 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
     return effect === 'none' ? fact : `${fact}. ${verb(nodes, EFFECTS[effect][0], EFFECTS[effect][1])}`;
   },
   'removed-still-leads': ({ node }) =>
-    `${ref.Node(node)} is no member but still leads, and its heartbeats keep the others from electing a leader`,
+    `${ref.Node(node)} is no longer a member but still leads, and its heartbeats keep the others from electing a leader`,
 
   retried: ({ request, nodes, cause }, names) => {
     const retry = `the client retried ${names.request(request)}`;
@@ -97,6 +97,23 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
     `${ref.Node(node)} had given the transfer up, but its late TimeoutNow still made ${ref.node(to)} start an election`,
   'slow-copy': ({ node, time }) => `the copy for ${ref.node(node)} took ${duration(time)}, because its link is slow`,
 
+  'awaited-newcomer': ({ request, node, time }, names) =>
+    `${names.request(request)} had to wait ${duration(time)} for the new ${ref.node(node)}, which was still catching up`,
+  'on-learners': ({ request, nodes }, names) =>
+    `${some(nodes)} ${verb(nodes, 'has', 'have')} ${names.request(request)} too, but ${verb(nodes, 'a learner does', 'learners do')} not count`,
+  'configuration-in-use': ({ nodes }) =>
+    `${some(nodes)} already ${verb(nodes, 'uses', 'use')} the new configuration, because it takes effect as soon as it is in a log`,
+  'configuration-undone': () => 'the nodes that had the entry have gone back to the previous configuration',
+  'target-caught-up': ({ node, to }) => `${ref.Node(node)} first brought ${ref.node(to)} up to date, and only then sent it TimeoutNow`,
+  'sent-as-new': ({ request }, names) => `${names.request(request)} was sent again as a new request, so it has been executed twice`,
+
+  recovered: ({ nodes, snapshot }) =>
+    snapshot > 0
+      ? `${some(nodes)} restarted from its snapshot up to ${ref.entry(snapshot)}, and the log after it`
+      : `${some(nodes)} restarted with ${verb(nodes, 'its saved term, vote and log', 'their saved terms, votes and logs')}`,
+  'vote-remembered': ({ node, term, candidate }) =>
+    `After its restart, ${ref.node(node)} remembered its vote in term ${term}, and refused ${ref.node(candidate)}`,
+  'snapshot-resent': ({ node }) => `An earlier snapshot for ${ref.node(node)} was lost, so the leader sent one again`,
   'snapshots-taken': ({ nodes, index }) => `${some(nodes)} each take a snapshot up to ${ref.entry(index)}`,
   outrun: ({ node, count }) =>
     `${ref.Node(node)} has installed ${count} snapshots in a row, because the leader compacts its log further before each one arrives`,

@@ -73,7 +73,7 @@ export const LEADERS_EN: Clauses<LeaderFacts> = {
   'learned-term': ({ node, sender, term }) => `${ref.Node(node)} stepped down when it learned of term ${term} from ${ref.node(sender)}`,
   'handed-over': ({ node, to }) => `${ref.Node(node)} told ${ref.node(to)} to start an election at once`,
   'lost-quorum': ({ node }) => `${ref.Node(node)} stepped down because it had not heard from a majority`,
-  'left-voters': ({ node }) => `${ref.Node(node)} stepped down because it was no longer a voter`,
+  'left-voters': ({ node }) => `${ref.Node(node)} led until the change was committed, and then stepped down as it was no longer a voter`,
 
   'voted-for': ({ node, term }) => `A majority voted for ${ref.node(node)} in term ${term}`,
   'requests-dropped': ({ candidate, isPreVote, areAll }) =>

@@ -66,8 +66,7 @@ const NOTES: NoteWords = {
     'No node ignored an outsider’s request for votes',
   ],
   HigherTermReceived: [
-    (noted) =>
-      `${ref.node(noted.last.from)} raised the term of ${who(noted)} with an election, although it is not in ${its(noted)} configuration`,
+    (noted) => `${ref.node(noted.last.from)} is outside the configuration of ${who(noted)}, but its election raised the term there`,
     'No outsider’s election raised a term',
   ],
   TimeoutNowIgnored: [

@@ -82,6 +82,7 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   'won-without': ({ request, node }, names) =>
     `${ref.Node(node)} won without the acknowledged ${names.request(request).replace(/^the /, '')}`,
   'steady-acknowledged': ({ count }) => `${wereCounted(count, 'steady write')} acknowledged`,
+  'steady-total': ({ count }) => `${plural(count, 'steady write')} ${count === 1 ? 'has' : 'have'} been acknowledged so far`,
   'steady-discarded': ({ count }) => `${wereCounted(count, 'uncommitted write')} discarded`,
 
   'committed-by': ({ request, node, majority: ids, isJoint }, names) => {

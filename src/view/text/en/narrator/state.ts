@@ -21,6 +21,7 @@ const STATEMENTS: Readonly<Record<Statement, string>> = {
   'majority-cut': 'No leader: no node reaches a majority',
   'not-started': 'The nodes have not yet loaded their configuration',
   joint: 'The membership change waits in joint consensus',
+  'majority-gone': 'Since then, the majority has been lost',
   'between-leaders': 'No leader can commit until the next election is won',
   interrupted: 'The next command came before the outcome was certain',
   'no-election': 'No election can succeed',
@@ -44,7 +45,8 @@ const RULES: Readonly<Record<Rule, string>> = {
   'own-term-only': 'A leader commits older entries only along with one from its own term',
   'joint-stays': 'Every decision needs both majorities, until a further change leaves the joint configuration',
   'sends-entries': 'A leader sends each follower the entries that it lacks',
-  'commit-beyond-log': 'A node stops if the commit index that the leader sends it lies beyond the end of its log',
+  'joins-by-change': 'A new node gets no entries and has no vote until a membership change adds it to the cluster',
+  'commit-beyond-log': 'A node stops if the commit index that the leader sends it is beyond the end of its log',
   'sends-snapshot': 'A leader sends a snapshot when its log no longer has the entries that it needs to send',
 };
 

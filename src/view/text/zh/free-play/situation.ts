@@ -34,7 +34,7 @@ export const SITUATION_ZH: Words<typeof SITUATION_EN> = {
   read: (key, node) => `客户端向节点 ${node} 读取 ${key}。`,
   dropped: (count) => `${count} 条消息被丢弃。`,
   more: (count) => `之后还有 ${count} 条命令。`,
-  later: (told) => `随后，${told}`,
+  later: (told) => `在此期间，${told}`,
   start: '初始状态',
   situation: '当前情况',
   twoRuns: '同一情形的两次运行',

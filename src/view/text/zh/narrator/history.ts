@@ -88,6 +88,23 @@ export const HISTORY_ZH: Clauses<HistoryFacts> = {
   'late-handover': ({ node, to }) => `${ref.node(node)} 已经放弃了转移，但迟到的 TimeoutNow 仍使${ref.node(to)} 发起了选举`,
   'slow-copy': ({ node, time }) => `发给${ref.node(node)} 的副本用了 ${duration(time)}，因为它的链路很慢`,
 
+  'awaited-newcomer': ({ request, node, time }, names) =>
+    tight(`${names.request(request)} 等待了 ${duration(time)}，因为新加入的${ref.node(node)} 仍在追赶`),
+  'on-learners': ({ request, nodes }, names) => tight(`${some(nodes)} 也有 ${names.request(request)}，但学习者不计入多数派`),
+  'configuration-in-use': ({ nodes }) => tight(`${some(nodes)} 已经在使用新配置，因为配置一写入日志就生效`),
+  'configuration-undone': () => '曾有该条目的节点已退回到先前的配置',
+  'target-caught-up': ({ node, to }) => `${ref.node(node)} 先让${ref.node(to)} 的日志追上，然后才向它发送 TimeoutNow`,
+  'sent-as-new': ({ request }, names) => tight(`${names.request(request)} 作为新请求再次发送，因此被执行了两次`),
+
+  recovered: ({ nodes, snapshot }) =>
+    tight(
+      snapshot > 0
+        ? `${some(nodes)} 用截至${ref.entry(snapshot)} 的快照和其后的日志完成了重启`
+        : `${some(nodes)} 用已保存的任期、投票和日志完成了重启`,
+    ),
+  'vote-remembered': ({ node, term, candidate }) =>
+    `${ref.node(node)} 重启后仍记得自己在任期 ${term} 的投票，因此拒绝了${ref.node(candidate)}`,
+  'snapshot-resent': ({ node }) => `先前发给${ref.node(node)} 的快照丢失了，因此领导者又发送了一次`,
   'snapshots-taken': ({ nodes, index }) => tight(`${some(nodes)} 各自生成了截至${ref.entry(index)} 的快照`),
   outrun: ({ node, count }) => `${ref.node(node)} 已接连安装了 ${count} 个快照，因为每个快照到达之前，领导者又压缩了日志`,
   'keeps-tail': ({ node, index }) => `${ref.node(node)} 保留着未提交的${ref.entry(index)}，因为不带条目的 AppendEntries 不会删除任何条目`,

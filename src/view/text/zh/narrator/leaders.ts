@@ -70,7 +70,7 @@ export const LEADERS_ZH: Clauses<LeaderFacts> = {
   'learned-term': ({ node, sender, term }) => `${ref.node(node)} 从${ref.node(sender)} 得知任期 ${term} 后退位`,
   'handed-over': ({ node, to }) => `${ref.node(node)} 让${ref.node(to)} 立即发起选举`,
   'lost-quorum': ({ node }) => `${ref.node(node)} 没有收到多数派的消息，因此退位`,
-  'left-voters': ({ node }) => `${ref.node(node)} 不再是投票者，因此退位`,
+  'left-voters': ({ node }) => `${ref.node(node)} 一直领导到变更提交，随后因不再是投票者而退位`,
 
   'voted-for': ({ node, term }) => `多数派在任期 ${term} 投票给了${ref.node(node)}`,
   'requests-dropped': ({ candidate, isPreVote, areAll }) =>

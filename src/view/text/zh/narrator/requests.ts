@@ -71,6 +71,7 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'write-lost': ({ request, isAcknowledged }, names) => `${isAcknowledged ? '已确认' : '已提交'}的写入丢失了：${names.request(request)}`,
   'won-without': ({ request, node }, names) => tight(`${ref.node(node)} 缺少已确认的 ${names.request(request)}，却当选了`),
   'steady-acknowledged': ({ count }) => `${count} 次持续写入已确认`,
+  'steady-total': ({ count }) => `到目前为止，已有 ${count} 次持续写入得到确认`,
   'steady-discarded': ({ count }) => `${count} 次未提交的写入已被丢弃`,
 
   'committed-by': ({ request, node, majority: ids, isJoint }, names) =>

@@ -1,8 +1,8 @@
 /** Membership, retries and reads, as a lecturer stages them. */
 import { deflateRawSync } from 'node:zlib';
-import { ClusterPage } from './support/cluster-page.ts';
-import { dialogs, header, transport } from './support/controls.ts';
-import { expect, test } from './support/test.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { dialogs, header, transport } from '../support/controls.ts';
+import { expect, test } from '../support/test.ts';
 
 async function chooseAtNode(cluster, node, name) {
   await cluster.node(node).click({ button: 'right' });
