@@ -41,14 +41,16 @@ function isRepeatedChange(run, request, { index }) {
   return indexes.has(index) && indexes.size > 1 && asked.length > 0 && run.frames.some(isCopy);
 }
 
-function areUnaware(run, { nodes, effect }) {
+function areUnaware(run, { nodes, campaigners, effect }) {
   const { conf } = configurationsOf(run).at(-1).fact;
-  const campaigns = run.campaigns.filter(({ node }) => nodes.includes(node));
+  const campaignsOf = (id) => run.campaigns.filter(({ node }) => node === id && nodes.includes(id));
   const fallen = run.leadersInRange.filter(({ ended }) => ended !== undefined);
   const effects = {
     deposes: () =>
-      fallen.some(({ node, ended }) => campaigns.some(({ term, step }) => step < ended && term === run.node(node, ended).term)),
-    ignored: () => campaigns.length > 0 && fallen.length === 0,
+      campaigners.every((id) =>
+        fallen.some(({ node, ended }) => campaignsOf(id).some(({ term, step }) => step < ended && term === run.node(node, ended).term)),
+      ),
+    ignored: () => campaigners.every((id) => campaignsOf(id).length > 0) && fallen.length === 0,
     none: () => true,
   };
   return eachNode(run, nodes, (node) => runs(node) && !isMemberOf(conf, node.id) && isMemberOf(node.conf, node.id)) && effects[effect]();
@@ -74,6 +76,8 @@ export const MEMBER_CHECKS = {
   'joint-blocked': isBlocked,
   'change-repeated': ofRequest(isRepeatedChange),
   unaware: areUnaware,
+  'no-machine': (run, { nodes }) =>
+    nodes.every((id) => run.node(id) === undefined && run.last.nodes.some(({ conf }) => isMemberOf(conf, id))),
   'removed-still-leads': isRemovedLeader,
   'removed-leader': isRemovedLeader,
   members: (run, { voters, learners }) =>

@@ -113,6 +113,10 @@ export const REQUEST_HISTORY_CHECKS = {
   'configuration-undone': ofRequest((run, request) => run.setup.membership === 'paper' && isDiscarded(run, request)),
   'target-caught-up': (run, { node, to }) =>
     run.factsOf('TimeoutNowAfterCatchUp').some((each) => each.node === node && each.fact.transferee === to),
+  'read-timed-out': ofRequest(
+    (run, { call, node, step }, claim) =>
+      node === claim.node && step <= run.from && run.frames.some(({ event }) => event.type === 'call-timeout' && event.call === call),
+  ),
   'sent-as-new': ofRequest((run, request) => {
     const equals = run.requests.filter(({ kind }) => JSON.stringify(kind) === JSON.stringify(request.kind));
     return equals.filter((each) => appliedAt(run, each, 'Applied').length > 0).length > 1;

@@ -3,7 +3,7 @@
 import { type ClusterSetup, type Command, type Frame, LocalRun, leaderOf, NEW_CLUSTER } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { plainRun } from '../compare/plain-run.ts';
-import { NARRATOR } from '../narrator/narrator.ts';
+import { NARRATOR } from '../narrator/step/index.ts';
 import type { Sentence } from '../text/references.ts';
 import type { NarratedRun } from './run.ts';
 import { stepAt } from './step.ts';

@@ -14,6 +14,9 @@ const SLIDES = 10;
 /** A heading, and the clause after it. */
 const CLAUSES = new RegExp(`^(.{8,${BOOKMARK_LENGTH}})(?:, (?:and|but|while) |: |[，：])(.+)$`, 'u');
 
+/** Chinese needs no subject. */
+const HAS_SUBJECT = /^(?:(?:nodes?|the|an?|no|it|its) |\d|\S*=|\P{ASCII})/iu;
+
 interface Opening {
   /** The user's own title, or empty. */
   readonly title: string;
@@ -31,10 +34,11 @@ export function fitsHeading(name: string): boolean {
   return name !== '' && name.replace(/[.。]$/, '').length <= BOOKMARK_LENGTH;
 }
 
-/** A heading that is too long ends before a clause, and the note ends with that clause. */
+/** A heading that is too long ends before a clause. The note ends with that clause, or begins with the whole if the clause has no subject. */
 export function slideText({ name, note }: SlideText, { screen }: Catalogue): SlideText {
   const [, head, rest] = fitsHeading(name) ? [] : (CLAUSES.exec(name) ?? []);
   if (head === undefined || rest === undefined) return withinLimits({ name, note });
+  if (!HAS_SUBJECT.test(rest)) return withinLimits({ name: head, note: screen.sentences([name, note]) });
   // A value such as x=1 keeps its case.
   return withinLimits({ name: head, note: screen.sentences([note, /^\S*=/.test(rest) ? rest : capitalized(rest)]) });
 }

@@ -2,7 +2,7 @@
 
 import type { TestSession } from '#testkit/session/session';
 import { lettersOf } from '#view/drawing';
-import { NARRATOR } from '#view/narrator';
+import { NARRATOR } from '#view/narrator/step';
 import { actText, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { standingOutcomeStep } from '../../state/playback-headline.ts';

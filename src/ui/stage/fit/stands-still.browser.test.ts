@@ -9,7 +9,7 @@ import { Moments } from '#sim';
 import { sampleSize } from '#testkit/sample';
 import { playPresetBeats } from '#testkit/scenario/presets/beats';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { NARRATOR } from '#view/narrator';
+import { NARRATOR } from '#view/narrator/step';
 import { stepAt, stopsOf } from '#view/step';
 import { mountStage } from './mount.testkit.ts';
 import { movedBetween, readPlaces } from './places.testkit.ts';

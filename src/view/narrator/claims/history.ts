@@ -19,8 +19,9 @@ export interface HistoryFacts {
   'joint-blocked': { half: Half; isNew: boolean };
   /** A copy of the request's proposal was committed as this entry. */
   'change-repeated': { request: Request; index: Index };
-  /** These removed nodes do not know of it. Their elections depose leaders, or are ignored, or have not begun. */
-  unaware: { nodes: readonly NodeId[]; effect: 'deposes' | 'ignored' | 'none' };
+  /** These removed nodes do not know of it. The elections of the `campaigners` among them have had this effect. */
+  unaware: { nodes: readonly NodeId[]; campaigners: readonly NodeId[]; effect: 'deposes' | 'ignored' | 'none' };
+  'no-machine': { nodes: readonly NodeId[] };
   'removed-still-leads': { node: NodeId };
 
   /** `nodes` are those at which the client has asked again, in that order. */
@@ -41,6 +42,8 @@ export interface HistoryFacts {
   'configuration-in-use': { request: Request; nodes: readonly NodeId[] };
   'configuration-undone': { request: Request };
   'target-caught-up': { node: NodeId; to: NodeId };
+  /** The read was asked at this node before the scene. */
+  'read-timed-out': { request: Request; node: NodeId };
   'sent-as-new': { request: Request };
 
   /** `snapshot` is 0 if there is none, or if several nodes have restarted. */

@@ -7,9 +7,9 @@ import { historyAt } from '../../step/run.ts';
 import type { Reconfiguration } from '../../summary/configurations.ts';
 import { candidaciesBetween, reconfigurationsBetween, summarize } from '../../summary/summary.ts';
 import { type Candidate, type Claim, found } from '../claims/claim.ts';
-import { type Instance, OUTAGE } from '../claims/instances.ts';
+import { type Instance, nodesOf, OUTAGE } from '../claims/instances.ts';
 import { coverOfNotes } from './notes.ts';
-import type { Range } from './range.ts';
+import { isServing, type Range } from './range.ts';
 
 /** Sums up the membership changes that were committed in the range. */
 export function newConfiguration({ run, from, to }: Range): Candidate {
@@ -64,15 +64,17 @@ export function unawareNodes(range: Range): (Claim & { readonly type: 'unaware' 
   const nodes = unawareAt(range, to);
   if (nodes.length === 0) return undefined;
   const theirs = candidaciesBetween(run, 0, to).filter(({ node }) => nodes.includes(node));
-  const hasDeposed = summary.leaders.some(
-    ({ end }) => end?.cause === 'later-term' && theirs.some(({ term, frame }) => term === end.term && frame < end.frame),
-  );
-  const isIgnored = summary.campaigns.some(({ node }) => nodes.includes(node)) && summary.leaders.every(({ end }) => end === undefined);
+  const falls = summary.leaders.flatMap(({ end }) => (end?.cause === 'later-term' ? end : []));
+  const deposers = nodesOf(theirs.filter(({ term, frame }) => falls.some((end) => end.term === term && frame < end.frame)));
+  const hasDeposed = deposers.length > 0;
+  const campaigners = hasDeposed ? deposers : nodesOf(summary.campaigns.filter(({ node }) => nodes.includes(node)));
+  const isIgnored = campaigners.length > 0 && summary.leaders.every(({ end }) => end === undefined);
   const effect = hasDeposed ? 'deposes' : isIgnored ? 'ignored' : 'none';
   const earlier = unawareAt(range, from);
   return {
     type: 'unaware',
     nodes,
+    campaigners,
     effect,
     about: { nodes },
     covers: ['unaware', ...coverOfNotes(range, effect === 'deposes' ? ['HigherTermReceived', 'VoteIgnored'] : ['VoteIgnored'])],
@@ -81,9 +83,25 @@ export function unawareNodes(range: Range): (Claim & { readonly type: 'unaware' 
   };
 }
 
+/** A membership change may add a node that was never started. That matters for as long as no leader serves. */
+function membersWithoutMachine(range: Range): Candidate {
+  const { frame, run, from, to } = range;
+  const { voters, learners } = configurationOf(frame);
+  const nodes = [...voters, ...learners].filter((id) => id > frame.nodes.length);
+  const isMinor = isServing(range) && reconfigurationsBetween(run, from, to).length === 0;
+  return nodes.length === 0 || isMinor ? undefined : { type: 'no-machine', nodes, covers: ['no-machine'], isPoint: true };
+}
+
 /** All that a range has to say about its members, the most important first. */
 export function memberChanges(range: Range): readonly Claim[] {
   const configuration = newConfiguration(range);
   const isNew = configuration !== undefined;
-  return found(repeatedChange(range), configuration, isNew && blockedHalf(range), isNew && removedLeader(range), unawareNodes(range));
+  return found(
+    repeatedChange(range),
+    configuration,
+    membersWithoutMachine(range),
+    isNew && blockedHalf(range),
+    isNew && removedLeader(range),
+    unawareNodes(range),
+  );
 }

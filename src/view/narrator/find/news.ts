@@ -59,7 +59,9 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
   );
   const survivor = winner !== undefined && groups.length === 0 ? survivorOf(run, summary, winner) : undefined;
   const state = newsworthyState(run, outcome, winner);
-  const isServing = current !== undefined && isServingState(state);
+  // A snapshot is taken whether or not the leader can commit.
+  const onlyCompacts = summary.commands.every((step) => run.frame(step).facts.some(({ type }) => type === 'SnapshotTaken'));
+  const isServing = current !== undefined && (isServingState(state) || (onlyCompacts && summary.commands.length > 0));
   return {
     ...range,
     state,

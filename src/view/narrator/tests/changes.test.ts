@@ -10,10 +10,10 @@ import { narratedRun } from '../../step/stories.testkit.ts';
 import { EN } from '../../text/en.ts';
 import { ZH } from '../../text/zh.ts';
 import { describeOutcome } from '../index.ts';
-import { NARRATOR } from '../narrator.ts';
 import { commandScenesOf } from '../range/command-scenes.ts';
 import { led, MANUAL, timeout } from '../range/staging.testkit.ts';
 import { sceneRows } from '../scene-rows.ts';
+import { NARRATOR } from '../step/index.ts';
 import { subjectOf } from '../subject.ts';
 import { crash, demonstrate, heal, restart, write } from './demonstrations.testkit.ts';
 

@@ -121,7 +121,11 @@ const VARIANTS = {
   ].map((facts) => ({ before: THREE, count: 1, ...facts })),
   'joint-blocked': both('isNew').map((facts) => ({ ...facts, half: HALF })),
   'change-repeated': [{ request: REMOVAL }],
-  unaware: ['deposes', 'ignored', 'none'].flatMap((effect) => [{ effect }, { effect, nodes: [3] }]),
+  unaware: ['deposes', 'ignored', 'none'].flatMap((effect) => [
+    { effect, campaigners: [2, 3] },
+    { effect, campaigners: [3] },
+    { effect, nodes: [3], campaigners: [3] },
+  ]),
   retried: [
     ...['lost', 'down', 'paused', 'unanswered'].map((type) => ({ nodes: [3], cause: { type, node: 2 } })),
     { cause: { type: 'refused', refusal: { node: 2, reason: 'no-leader' } } },
@@ -189,7 +193,7 @@ const VARIANTS = {
   ]),
   rule: each('rule', [
     ...['one-vote', 'better-log', 'needs-timeout', 'awaits-timeout', 'stale-until', 'own-term-only', 'joint-stays', 'sends-entries'],
-    ...['sends-snapshot', 'commit-beyond-log', 'joins-by-change'],
+    ...['sends-snapshot', 'commit-beyond-log', 'joins-by-change', 'replays-log'],
   ]),
   'no-winner': both('isSplit'),
   votes: each('votes', [

@@ -99,6 +99,7 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
 function changeReason(scope: SceneScope, change: Claim): Reason {
   const leader = leaderOf(scope.frame);
   if (change.type === 'behind') return stalledFollower(scope, (id) => change.parts.some(({ node }) => node === id));
+  if (change.type === 'recovered' && change.snapshot > 0) return rule('replays-log');
   if ((change.type === 'recovered' || change.covers?.includes('service')) && isRunning(leader)) return countOfVoters(scope, leader);
   const stop = change.type === 'notes' ? change.parts.map(({ subject }) => subject).find((fact) => fact.type === 'Stopped') : undefined;
   if (stop !== undefined && hasLostEntries(stop.failure)) return rule('commit-beyond-log');

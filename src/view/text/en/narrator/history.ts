@@ -5,7 +5,7 @@ import type { Clauses } from '../../../narrator/claims/wording.ts';
 import { changeOf, majorityOf } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
-import { duration, list, times, verb } from '../free-play/phrases.ts';
+import { capitalized, duration, list, times, verb } from '../free-play/phrases.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 import { notesText } from './notes.ts';
@@ -46,13 +46,13 @@ function retryCause(cause: RetryCause): string {
   ];
 }
 
-const EFFECTS = {
-  deposes: [
-    'It gets no heartbeats, so it keeps starting elections that depose the leader',
-    'They get no heartbeats, so they keep starting elections that depose the leader',
-  ],
-  ignored: ['It keeps asking for votes, but the leader stays', 'They keep asking for votes, but the leader stays'],
-} as const;
+function unaware({ nodes, campaigners, effect }: HistoryFacts['unaware']): string {
+  const fact = `${some(nodes)} ${verb(nodes, 'does not know that it was', 'do not know that they were')} removed`;
+  const subject = campaigners.length === nodes.length ? verb(nodes, 'It', 'They') : capitalized(campaigners);
+  if (effect === 'ignored') return `${fact}. ${subject} asked for votes, but the leader stays`;
+  const elections = verb(campaigners, 'gets no heartbeats, so it starts', 'get no heartbeats, so they start');
+  return effect === 'none' ? fact : `${fact}. ${subject} ${elections} elections that depose the leader`;
+}
 
 export const HISTORY_EN: Clauses<HistoryFacts> = {
   configuration,
@@ -60,10 +60,8 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
     `Only ${have.length} of the ${isNew ? 'new' : 'old'} voters can take part, and ${needed} of ${all.length} are needed, so the cluster is stuck`,
   'change-repeated': ({ request, index }, names) =>
     `A late copy of ${names.request(request)} was committed too, as ${ref.entry(index)}. Nothing filters out a duplicated membership change`,
-  unaware: ({ nodes, effect }) => {
-    const fact = `${some(nodes)} ${verb(nodes, 'does not know that it was', 'do not know that they were')} removed`;
-    return effect === 'none' ? fact : `${fact}. ${verb(nodes, EFFECTS[effect][0], EFFECTS[effect][1])}`;
-  },
+  unaware,
+  'no-machine': ({ nodes }) => `${some(nodes)} ${verb(nodes, 'is a member, but has', 'are members, but have')} never been started`,
   'removed-still-leads': ({ node }) =>
     `${ref.Node(node)} is no longer a member but still leads, and its heartbeats keep the others from electing a leader`,
 
@@ -105,11 +103,12 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
     `${some(nodes)} already ${verb(nodes, 'uses', 'use')} the new configuration, because it takes effect as soon as it is in a log`,
   'configuration-undone': () => 'the nodes that had the entry have gone back to the previous configuration',
   'target-caught-up': ({ node, to }) => `${ref.Node(node)} first brought ${ref.node(to)} up to date, and only then sent it TimeoutNow`,
+  'read-timed-out': ({ node }) => `the earlier read at ${ref.node(node)} timed out without a response`,
   'sent-as-new': ({ request }, names) => `${names.request(request)} was sent again as a new request, so it has been executed twice`,
 
   recovered: ({ nodes, snapshot }) =>
     snapshot > 0
-      ? `${some(nodes)} restarted from its snapshot up to ${ref.entry(snapshot)}, and the log after it`
+      ? `${some(nodes)} restarted from its snapshot up to ${ref.entry(snapshot)}`
       : `${some(nodes)} restarted with ${verb(nodes, 'its saved term, vote and log', 'their saved terms, votes and logs')}`,
   'vote-remembered': ({ node, term, candidate }) =>
     `After its restart, ${ref.node(node)} remembered its vote in term ${term}, and refused ${ref.node(candidate)}`,

@@ -45,6 +45,7 @@ const RULES: Readonly<Record<Rule, string>> = {
   'own-term-only': 'A leader commits older entries only along with one from its own term',
   'joint-stays': 'Every decision needs both majorities, until a further change leaves the joint configuration',
   'sends-entries': 'A leader sends each follower the entries that it lacks',
+  'replays-log': 'A restarted node loads its snapshot, and applies only the entries after it',
   'joins-by-change': 'A new node gets no entries and has no vote until a membership change adds it to the cluster',
   'commit-beyond-log': 'A node stops if the commit index that the leader sends it is beyond the end of its log',
   'sends-snapshot': 'A leader sends a snapshot when its log no longer has the entries that it needs to send',

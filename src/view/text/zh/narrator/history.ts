@@ -47,7 +47,7 @@ function retryCause(cause: RetryCause): string {
   return `${ref.node(cause.node)} ${{ lost: '转发请求的消息丢失了', down: '已经宕机', paused: '当时已暂停' }[cause.type]}`;
 }
 
-const EFFECTS = { deposes: '，由于收不到心跳，便不断发起选举，迫使领导者退位', ignored: '，仍在不断请求投票，但领导者没有更换', none: '' };
+const EFFECTS = { deposes: '由于收不到心跳而发起选举，迫使领导者退位', ignored: '请求过投票，但领导者没有更换' };
 
 export const HISTORY_ZH: Clauses<HistoryFacts> = {
   configuration,
@@ -55,7 +55,11 @@ export const HISTORY_ZH: Clauses<HistoryFacts> = {
     `${isNew ? '新' : '旧'}投票者中只有 ${have.length} 个能够参与，而 ${all.length} 个中需要 ${needed} 个，因此集群卡住了`,
   'change-repeated': ({ request, index }, names) =>
     tight(`${names.request(request)} 有一个迟到的副本，作为${ref.entry(index)} 再次被提交，因为重复的成员变更不会被过滤`),
-  unaware: ({ nodes, effect }) => tight(`${some(nodes)} 不知道自己已被移除${EFFECTS[effect]}`),
+  unaware: ({ nodes, campaigners, effect }) => {
+    const subject = campaigners.length === nodes.length ? '' : `其中${some(campaigners)} `;
+    return tight(`${some(nodes)} 不知道自己已被移除${effect === 'none' ? '' : `，${subject}${EFFECTS[effect]}`}`);
+  },
+  'no-machine': ({ nodes }) => tight(`${some(nodes)} 是成员，却从未启动过`),
   'removed-still-leads': ({ node }) => `${ref.node(node)} 已不是成员，却仍是领导者，它的心跳使其他节点无法选出新的领导者`,
 
   retried: ({ request, nodes, cause }, names) =>
@@ -94,13 +98,12 @@ export const HISTORY_ZH: Clauses<HistoryFacts> = {
   'configuration-in-use': ({ nodes }) => tight(`${some(nodes)} 已经在使用新配置，因为配置一写入日志就生效`),
   'configuration-undone': () => '曾有该条目的节点已退回到先前的配置',
   'target-caught-up': ({ node, to }) => `${ref.node(node)} 先让${ref.node(to)} 的日志追上，然后才向它发送 TimeoutNow`,
+  'read-timed-out': ({ node }) => `先前在${ref.node(node)} 的那次读取已超时，没有得到响应`,
   'sent-as-new': ({ request }, names) => tight(`${names.request(request)} 作为新请求再次发送，因此被执行了两次`),
 
   recovered: ({ nodes, snapshot }) =>
     tight(
-      snapshot > 0
-        ? `${some(nodes)} 用截至${ref.entry(snapshot)} 的快照和其后的日志完成了重启`
-        : `${some(nodes)} 用已保存的任期、投票和日志完成了重启`,
+      snapshot > 0 ? `${some(nodes)} 用截至${ref.entry(snapshot)} 的快照完成了重启` : `${some(nodes)} 用已保存的任期、投票和日志完成了重启`,
     ),
   'vote-remembered': ({ node, term, candidate }) =>
     `${ref.node(node)} 重启后仍记得自己在任期 ${term} 的投票，因此拒绝了${ref.node(candidate)}`,

@@ -1,13 +1,13 @@
 /** The narrator as a step sees it. */
 import type { FrameNumber } from '#sim';
-import type { Narrator, ToldOutcome } from '../step/narrator.ts';
-import type { NarratedRun } from '../step/run.ts';
-import { announcementAt } from './commands/first-commands.ts';
-import { lastingLag } from './find/followers.ts';
-import { toldOutcomeAt } from './range/scene-outcome.ts';
-import { subjectOf } from './subject.ts';
-import { withOutcome } from './words/outcome-text.ts';
-import { Words } from './words/words.ts';
+import type { Narrator, ToldOutcome } from '../../step/narrator.ts';
+import type { NarratedRun } from '../../step/run.ts';
+import { announcementAt } from '../commands/first-commands.ts';
+import { lastingLag } from '../find/followers.ts';
+import { toldOutcomeAt } from '../range/scene-outcome.ts';
+import { subjectOf } from '../subject.ts';
+import { withOutcome } from '../words/outcome-text.ts';
+import { Words } from '../words/words.ts';
 
 function outcomeAt(run: NarratedRun, step: FrameNumber, isDetailed: boolean): ToldOutcome | undefined {
   const outcome = toldOutcomeAt(run, step, isDetailed);
