@@ -271,8 +271,9 @@ test('long logs are drawn once for their export, and their PNG is refused before
   });
   await dialogs(dialog).imageOf.selectOption('Complete logs');
   await expect(cluster.button('Download PNG')).toBeDisabled();
-  await expect(dialog.getByRole('img')).toBeVisible({ timeout: 60_000 });
-  const downloading = page.waitForEvent('download');
+  await expect(dialog.getByText(EXPORT_WORDS.en.exports.picture.noPreview)).toBeVisible();
+  expect(await drawings.jsonValue()).toEqual([]);
+  const downloading = page.waitForEvent('download', { timeout: 60_000 });
   await cluster.button('Download SVG').click();
   expect(readFileSync(await (await downloading).path(), 'utf8')).toContain('>Logs, step');
   await expect(dialog.getByText(/^Saved /)).toBeInViewport({ ratio: 1 });

@@ -25,6 +25,8 @@ import { useRunIndex, useTimelineScale } from '../state/run-index.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
 
 const VIEWS = ['stage', 'space-time', 'logs', 'timeline'] as const;
+/** Pixels. The preview of wider logs would be a strip that nobody can read, and drawing it would block the page for seconds. */
+const PREVIEW_WIDTH = 6_000;
 const OF_FEATURES = features().list.filter(hasPicture);
 
 export type PictureView = (typeof VIEWS)[number] | FeatureId;
@@ -132,7 +134,13 @@ function LogPicture(take: TakeProps) {
   };
   return (
     <>
-      <TakeButtons {...take} place={`${frame.number}`} make={make} isTooLargeForPng={!fitsPng(size)} />
+      <TakeButtons
+        {...take}
+        place={`${frame.number}`}
+        make={make}
+        isTooLargeForPng={!fitsPng(size)}
+        isTooWideForPreview={size.width > PREVIEW_WIDTH}
+      />
       {isRendered && createPortal(<CompleteLogs ref={logs} title={title} />, document.body)}
     </>
   );

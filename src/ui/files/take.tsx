@@ -23,14 +23,15 @@ interface TakeButtonsProps extends TakeProps {
   readonly make: () => Picture | undefined;
   /** Set by a view that knows its size before it is drawn. */
   readonly isTooLargeForPng?: boolean;
+  readonly isTooWideForPreview?: boolean;
 }
 
 /** A preview of the picture, and the buttons that save it. */
-export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = false }: TakeButtonsProps) {
+export function TakeButtons({ busy, place, make, onTake, isTooLargeForPng = false, isTooWideForPreview = false }: TakeButtonsProps) {
   const { download: words, picture } = useWords(EXPORT_WORDS).exports;
   return (
     <>
-      <PicturePreview place={place} busy={busy} make={make} />
+      {isTooWideForPreview ? <Note>{picture.noPreview}</Note> : <PicturePreview place={place} busy={busy} make={make} />}
       {isTooLargeForPng && (
         <Note role="status" className={styles.refusal}>
           {picture.tooLarge}

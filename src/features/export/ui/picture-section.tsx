@@ -31,11 +31,13 @@ export function PictureSection() {
     say(savedText(file, called));
   };
   const picture: TakeProps['onTake'] = async (kind, make, place) => {
+    say(words.drawing);
+    // Drawing long logs blocks the page, so the message is painted first.
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const seen = make();
     if (seen === undefined) return say(words.noStage, true);
     if (kind === 'svg') return give(kind, place, seen.svg, 'image/svg+xml');
     if (!fitsPng(seen)) return say(words.tooLarge, true);
-    say(words.drawing);
     const png = await pngOf(seen);
     if (png === undefined) return say(words.failed, true);
     give(kind, place, png);
