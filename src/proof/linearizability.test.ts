@@ -119,9 +119,16 @@ test('what clients saw in every preset is linearizable, patched or not, unless a
     if (nodes.some((node) => node.faults.beyondModel) || violations.some(({ expected }) => expected)) continue;
     const history = new History();
     for (const frame of run.frames) history.note(frame);
-    expect([id, checkLinearizable(history.operations())]).toEqual([id, { verdict: 'linearizable' }]);
-    expect([id, checkLinearizable(history.seenByClients())]).toEqual([id, { verdict: 'linearizable' }]);
+    // Raft promises nothing about a local read.
+    for (const calls of [history.operations(), history.seenByClients()])
+      expect([id, checkLinearizable(calls.filter(({ op }) => !op.local))]).toEqual([id, { verdict: 'linearizable' }]);
   }
+});
+
+test('a stale local read makes its history illegal', () => {
+  const history = new History();
+  for (const frame of playedOnce(presetScenario('local-read', undefined) ?? expect.unreachable(), 1_500).frames) history.note(frame);
+  expect(checkLinearizable(history.seenByClients())).toMatchObject({ verdict: 'illegal', key: 'x' });
 });
 
 test('a client can tell from its answers that a lease was trusted by a clock that goes wrong', () => {
