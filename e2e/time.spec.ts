@@ -91,6 +91,18 @@ test('steps of a kind: by keys, in vain, and about an entry', async ({ page }) =
   });
 });
 
+test('on the way to a late step, the page offers Pause, which stops it', async ({ page }) => {
+  const cluster = await open(page, '#calm-election?step=60');
+  await page.keyboard.press('g');
+  await dialogs(page).goTo.getByRole('textbox').fill('90000');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('Playing …')).toBeVisible();
+  await transport(page).pause.click();
+  await cluster.settled();
+  await expect(transport(page).play).toHaveAccessibleName('Play');
+  expect(await cluster.frame()).toBeLessThan(90_000);
+});
+
 test('play stops at a breakpoint, says which, counts it, and a reload and a link keep it', async ({ page, context }) => {
   const cluster = await open(page);
   await showTime(page);

@@ -44,6 +44,7 @@ export const TIME_ZH: Words<typeof TIME_EN> = {
   steps: '按类型前进',
   choose: '步骤类型',
   lookingFor: (name) => `正在查找下一个：${looked(name)}……`,
+  playingToPosition: '正在播放……',
   stopLooking: '停止查找',
   branches: {
     title: '分支',
