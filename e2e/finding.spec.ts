@@ -2,6 +2,7 @@
 import { decodeLink, presetScenario } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
 import { dialogs, header, learn, presenter, scenarioNamed, transport, unfoldOptions } from './support/controls.ts';
+import { holdRequests } from './support/hold-requests.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const gallery = (page: Page) => dialogs(page).scenarios;
@@ -220,4 +221,29 @@ test('the search leads to the button that resets the progress, and erases nothin
   await page.keyboard.press('Enter');
   await expect(learn(page).resetProgress).toBeInViewport({ ratio: 1 });
   expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toContain('05-crash');
+});
+
+test('an option that is found by the search is in sight and has the focus', async ({ page }) => {
+  await new ClusterPage(page).open('#calm-election?step=60');
+  for (const name of ['Client retries', 'PreVote']) {
+    await header(page).search.click();
+    await dialogs(page).searchField.fill(`set ${name}`);
+    await page.getByRole('option', { name: `Option of a new cluster: ${name}` }).click();
+    const field = page.getByRole('dialog', { name: 'New cluster' }).getByLabel(name, { exact: true });
+    await expect(field).toBeFocused();
+    await expect(field).toBeInViewport();
+    await page.keyboard.press('Escape');
+  }
+});
+
+test('the search says that it is loading until it has results', async ({ page }) => {
+  const release = await holdRequests(page, /palette-results/);
+  await page.goto('./#calm-election?step=60');
+  await header(page).search.click();
+  await page.keyboard.type('stale read');
+  const loading = dialogs(page).search.getByText('Loading the index…').filter({ visible: true });
+  await expect(loading).toHaveCount(1);
+  release();
+  await expect(page.getByRole('option', { name: /Read locally/ }).first()).toBeVisible();
+  await expect(loading).toHaveCount(0);
 });

@@ -71,6 +71,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
         onChange={(event) => setQuery({ text: event.target.value, moves: 0, isSubmitted: false })}
         onKeyDown={press}
       />
+      <p className={`${styles.count} ${styles.loading}`}>{palette.loading}</p>
       <PaletteResults query={query} onActiveChange={setActiveId} onChoose={choose} />
     </dialog>
   );

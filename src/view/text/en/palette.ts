@@ -6,6 +6,7 @@ export const PALETTE_EN = {
   example: 'A question, a term or a command',
   examples: ['quorum', 'split vote', 'Figure 8', 'crash the leader', 'export'],
   examplesNote: 'These are examples. The search covers the course, scenarios, rules, commands and the manual.',
+  loading: 'Loading the index…',
   nothing: 'No results',
   count: (count: number): string => (count === 1 ? '1 result' : `${count} results`),
   choose: 'These commands change the run. Choose one with ↓, or click it.',

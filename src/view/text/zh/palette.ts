@@ -9,6 +9,7 @@ export const PALETTE_ZH: Words<typeof PALETTE_EN> = {
   example: '输入问题、术语或命令',
   examples: ['多数派', '选举超时', '图 8', '让领导者宕机', '导出'],
   examplesNote: '以上是示例。搜索范围包括课程、场景、规则、命令和手册。',
+  loading: '正在加载索引……',
   nothing: '没有找到结果',
   count: (count) => `${count} 个结果`,
   choose: '这些命令会改变运行。请用 ↓ 选择，或直接点击。',
