@@ -73,3 +73,13 @@ test('ticked nodes and the ring’s size end with their run, also when undo retu
   await expect(box(5)).not.toBeChecked();
   await expect(box(1)).not.toBeChecked();
 });
+
+test('on a phone, a removed leader is marked as not a member', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const cluster = new ClusterPage(page);
+  // Node 6 has joined five voters, and then the leader, node 3, was removed.
+  await cluster.open(
+    '#v1/rY5NC4IwGMe_y3OekC1ftlt4CqJDdBsexvaYgm6hSwjxuzcNLDpm19__hd8ABjgoWTcB1qhcZQ0Q6ICHIQEFfBgJSOBC0A0ZwD1u6OtS66CRqqwMwpgTEUfvTFlTBKqU5or-yFjtIfVXM_G_YmlmvpnNeK_1EWVrsD1N_dfsoIHH_h1cK01XzWafo8uC93dn_agPgRey7nAkEWWMJZNZutrsT0rJNqEpm5R265TO2Ngev6zob1Z5Pj4B?step=321',
+  );
+  await expect(cluster.node(3)).toContainText(/not a\s*member/);
+});
