@@ -26,6 +26,27 @@ test.each([
   for (const lineEnd of ['\r', '\r\n']) expect(await analysisOf(lineEnd, wrap)).toEqual(clean);
 });
 
+function storyOf(texts: readonly string[]) {
+  const reader = new LogReader(NOON);
+  for (const [at, text] of texts.entries()) {
+    reader.open(`m${at + 1}.log`);
+    reader.feed(text);
+  }
+  const { members, findings, events } = reportOf(reader.end(), undefined, { hasReplay: false });
+  return { members: members.length, findings: findings.map(({ code }) => code), events: events.length };
+}
+
+test.each([
+  ['JSON', (line) => line],
+  ['a journal', (line) => `Dec 17 12:00:00 host etcd[812]: ${line}`],
+])('%s that is pasted again after a cut line has no further member or event', (_form, wrap) => {
+  const [first, ...others] = Object.values(LEADER_KILLED).map((lines) => `${lines.map(wrap).join('\n')}\n`);
+  const clean = storyOf([first, ...others]);
+  const cut = first.indexOf('published local member');
+  for (let end = first.lastIndexOf('\n', cut) + 1; end <= first.indexOf('\n', cut); end++)
+    expect(storyOf([first.slice(0, end) + first, ...others]), first.slice(end - 40, end)).toEqual(clean);
+});
+
 function lineCount(pieces: readonly string[]): number {
   const reader = new LogReader(NOON);
   reader.open('m1.log');

@@ -60,7 +60,8 @@ export function fieldsOf(text: string): Fields {
       if (from < 0) return undefined;
       if (text.charCodeAt(from) !== 34) return /^[\w.+-]+(?=[,}])/.exec(text.slice(from, from + 40))?.[0];
       const end = endOfString(text, from + 1);
-      return end === text.length ? undefined : copyOf(unescaped(text.slice(from + 1, end)));
+      // In a cut record that another one follows, the next quotation mark opens a key of that record.
+      return end === text.length || /\w/.test(text.charAt(end + 1)) ? undefined : copyOf(unescaped(text.slice(from + 1, end)));
     },
     list(name) {
       const from = valueAt(name);
