@@ -113,6 +113,9 @@ test.each([
     undefined,
   ]),
   ['3ms', 'count', undefined],
+  ['0,5%', 'percent', undefined],
+  ['2,5', 'ms', undefined],
+  ['3,5', 'count', [3, 5]],
 ])('the form reads “%s” in %s as %j', (list, unit, values) => {
   expect(valuesIn(list, unit)).toEqual(values);
 });

@@ -12,8 +12,9 @@ const FACTORS: Record<Unit, ReadonlyMap<string, number>> = {
 /** A number, which may have a thousands separator as in 1,500 or 10,000, and its unit. */
 const VALUE = /^((?:[1-9],\d{3}|[1-9]\d{1,2},[05]00|\d+)(?:\.\d+)?)(\D*)$/;
 
-/** Divides a list by one kind of separator. Returns nothing for `1,500` alone, which may be one value or two. */
-function itemsOf(list: string): readonly string[] {
+/** Divides a list by one kind of separator. Returns nothing for `1,500` or `2,5` alone, which may be one value or two. */
+function itemsOf(list: string, unit: Unit): readonly string[] {
+  if (unit !== 'count' && /^\d+,\d{1,2}\D*$/.test(list)) return [];
   if (/^[1-9]\d{0,2},\d{3}\D*$/.test(list)) return [];
   const separator = [/\s*(?:,\s|[;、])\s*/, /\s+/].find((each) => each.test(list)) ?? ',';
   const items = list.split(separator);
@@ -29,7 +30,7 @@ export function valuesIn(list: string, unit: Unit): readonly number[] | undefine
     .normalize('NFKC')
     .toLowerCase()
     .replace(/(?<=\d)\s+(?=[\p{L}%,])|^\s+|[\s,;、]+$/gu, '');
-  const values = itemsOf(tidy).map((item) => {
+  const values = itemsOf(tidy, unit).map((item) => {
     const [, digits, suffix = ''] = /^0\d/.test(item) ? [] : (VALUE.exec(item) ?? []);
     return { amount: Number(digits?.replace(',', '')), suffix, factor: suffix === '' ? 1 : (FACTORS[unit].get(suffix) ?? Number.NaN) };
   });
