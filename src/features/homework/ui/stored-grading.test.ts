@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { FakeStorage } from '#page/storage.testkit.ts';
 import { restoreBackup, writeBackup } from '#page/work/backup.ts';
 import { WorkStore } from '#page/work/store.ts';
+import { fetchProgram } from '#programs';
 import { sheetOf } from '../core/homework.testkit.ts';
-import { entryOf } from '../core/index.ts';
+import { entryOf, keyChangeOf } from '../core/index.ts';
 import { outcomeOf } from './outcome.ts';
 import { GRADING, StoredGradings } from './stored-grading.ts';
 
@@ -105,6 +106,16 @@ test('stored confirmations apply, also to another grading until they are cleared
   expect(gradings.confirmedOutside('new')).toHaveLength(2);
   gradings.clear('old');
   expect(open(storage).confirmedOutside('new')).toEqual([]);
+});
+
+test('a stored choice to grade with a lesson’s copy covers that correction, and no further one', async () => {
+  const stored = GRADING.codec.parse(`${goldenFile('grading-v2-kept-copies.json')}`);
+  const [{ source: copy }] = JSON.parse(goldenFile('grading-kept-copies-assignment.json')).items;
+  const corrected = copy.replace('"Two" correct', '"Two" wrong').replace('"Three" wrong', '"Three" correct');
+  const digestOf = async (source) => (await keyChangeOf(0, copy, source, fetchProgram)).digest;
+  expect(stored.choices.keptCopies).toEqual([await digestOf(corrected)]);
+  expect(stored.choices.keptCopies).not.toContain(await digestOf(corrected.replace('n == leader', 'n != leader')));
+  expect(GRADING.codec.parse(GRADING.codec.format(stored))).toEqual(stored);
 });
 
 test('the confirmations of two tabs are combined', () => {
