@@ -21,6 +21,14 @@ test('results merge once they have the same row', () => {
   expect(grade(LIST, files, { confirmed: [confirmSunny('1002')] }).book.results).toMatchObject([{ score: 2 }]);
 });
 
+test('a result is listed under the id of its confirmed row, not under the classmate’s id that was typed', () => {
+  const correctedIds = (confirmed) => {
+    const { book } = grade(LIST, [ANN, SUNNY], { confirmed });
+    return book.results.flatMap((result) => book.correctedIdOf(result) ?? []);
+  };
+  expect([[], [confirmSunny('1002')], [confirmSunny('1003')]].map(correctedIds)).toEqual([[], [], ['1003']]);
+});
+
 test('a score that goes to nobody is neither held nor filled in', () => {
   expect(grade(LIST, [SUNNY], { confirmed: [confirmSunny(null)] })).toMatchObject({
     book: { held: [], listed: { size: 0 } },

@@ -8,7 +8,16 @@ import { useText } from '#ui/session-context.tsx';
 import type { Decisions, Gradebook, GradeDifference, Note as GradeNote, Mark } from '../core/index.ts';
 import { mostMissed } from '../core/missed-questions.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { answerLabel, changedQuestionLines, isAboutQuestion, noteText, rejectionText, shownName, taskTitle } from '../view/index.ts';
+import {
+  answerLabel,
+  changedQuestionLines,
+  isAboutQuestion,
+  noteText,
+  rejectionText,
+  shownName,
+  shownNameAndTypedId,
+  taskTitle,
+} from '../view/index.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
 import type { GradingChoices } from './stored-grading.ts';
@@ -28,7 +37,11 @@ export function ResultsTable({ book, actions }: BookProps & { readonly actions: 
   const { sheet, maximum, dropped } = book;
   const all = useWords(HOMEWORK_WORDS).homework;
   const mean = book.results.reduce((sum, { score }) => sum + score, 0) / book.results.length;
-  const results = book.results.map((result) => ({ ...result, name: shownName(all, book, result) }));
+  const results = book.results.map((result) => ({
+    ...result,
+    student: book.correctedIdOf(result) ?? result.student,
+    name: shownNameAndTypedId(all, book, result),
+  }));
   const { grade: words } = all;
   return (
     <Section title={words.results} note={words.mean(mean.toFixed(1), maximum)} actions={actions} className={shared.section}>

@@ -16,5 +16,6 @@ export {
   rejectionText,
   sectionTitle,
   shownName,
+  shownNameAndTypedId,
   taskTitle,
 } from './sentences.ts';
