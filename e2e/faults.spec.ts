@@ -229,6 +229,11 @@ test('a new cluster with too many nodes names the limit, until either count is l
     'validationMessage',
     `Learners: “1” is not a whole number from 0 to 0. A cluster can have at most ${limit} nodes, counting both voters and learners.`,
   );
+  await voters.focus();
+  await page.getByRole('dialog').getByText('More options').click();
+  await expect(learners).toBeHidden();
+  await page.getByRole('button', { name: 'Create', exact: true }).click();
+  await expect(learners).toBeFocused();
   await voters.fill('3');
   await voters.blur();
   await expect(learners).toHaveJSProperty('validationMessage', '');

@@ -130,6 +130,10 @@ test('New cluster accepts 25 voters, and refuses more nodes than a scenario may 
   await voters.fill('102');
   await voters.press('Enter');
   expect(await voters.evaluate((input) => input.validationMessage)).toContain('101');
+  await voters.blur();
+  await page.getByRole('button', { name: 'Create', exact: true }).click();
+  await expect(voters).toBeFocused();
+  await expect(page.getByRole('alert').filter({ hasText: '“102”' })).toBeVisible();
   await voters.fill('25');
   await voters.press('Enter');
   await expect(page.locator('[data-mark="node"]')).toHaveCount(25);

@@ -93,6 +93,7 @@ export function NumberInput({ name, value, range, reason, onChange, onClear, ...
         onChange={({ target }) => setDraft({ text: target.value, insteadOf: value, state: 'typing' })}
         onKeyDown={press}
         onBlur={enter}
+        onInvalid={enter}
       />
       {alerts ? createPortal(alert, alerts) : alert}
     </>
@@ -110,7 +111,14 @@ function useBlockedForm(input: HTMLInputElement | null, problem: string): void {
       event.stopPropagation();
       input.focus();
     };
-    form?.addEventListener('click', block);
-    return () => form?.removeEventListener('click', block);
+    // The browser's own bubble would cover the sentence that it repeats. Without the bubble, the browser does not move the focus.
+    const refuse = (event: Event): void => {
+      event.preventDefault();
+      if (input.form?.querySelector(':is(input, select, textarea):invalid') === input) input.focus();
+    };
+    const listening = new AbortController();
+    form?.addEventListener('click', block, { signal: listening.signal });
+    input.addEventListener('invalid', refuse, { signal: listening.signal });
+    return () => listening.abort();
   }, [input, problem]);
 }
