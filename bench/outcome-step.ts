@@ -1,7 +1,8 @@
 /** The cost of describing the last stops of a run, outcomes included, after 10,000 events and after 100,000. */
 
 import { type ClusterSetup, type Command, type Frame, LocalRun, leaderOf, Moments, NEW_CLUSTER } from '#sim';
-import { describeOutcome, NARRATOR } from '#view/narrator';
+import { describeOutcome } from '#view/narrator';
+import { NARRATOR } from '#view/narrator/step';
 import { type NarratedRun, stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';

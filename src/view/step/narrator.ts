@@ -71,6 +71,6 @@ export interface Narrator<Run> {
   outcomeAt(run: Run, step: FrameNumber, isDetailed: boolean): ToldOutcome | undefined;
   /** Returns the headline of the step just before the user's first command; undefined for any other step. */
   announcementAt(run: Run, step: FrameNumber): ((text: Catalogue) => string) | undefined;
-  /** Names the followers that have been behind for an election timeout. */
-  lastingLagAt(run: Run, step: FrameNumber, text: Catalogue): string | undefined;
+  /** Names the removed nodes that campaign because they do not know it, or else the followers that have been behind for an election timeout. */
+  lastingTroubleAt(run: Run, step: FrameNumber, text: Catalogue): string | undefined;
 }

@@ -7,9 +7,9 @@ import { keyStepsBetween } from '../range/key-steps.ts';
 import { twoSentences } from './reasons/choices.ts';
 
 /** The most important first. `printed` is any step at which a command of the terminal prints something. */
-const RESULTS: readonly EventKind[] = ['violation', 'printed', 'stop', 'win', 'configuration', 'installed', 'step-down', 'commit'];
+const RESULTS: readonly EventKind[] = ['violation', 'printed', 'stop', 'win', 'configuration', 'installed', 'step-down'];
 /** These mostly follow from a more important result. */
-const IMPLIED: readonly EventKind[] = ['configuration', 'step-down', 'commit'];
+const IMPLIED: readonly EventKind[] = ['configuration', 'step-down'];
 
 /** Returns undefined if nothing has happened after the step `from`, up to and including `to`. */
 export function keyStepFindings(run: NarratedRun, from: FrameNumber, to: FrameNumber): Findings | undefined {

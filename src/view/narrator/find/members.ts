@@ -3,9 +3,9 @@ import type { NodeId } from '#raft';
 import { decides, halvesOf, isRunning, leaderOf, Reach } from '#sim';
 import { configurationOf } from '../../network/reach.ts';
 import { unawareOfRemoval } from '../../step/configurations/marks.ts';
-import { historyAt } from '../../step/run.ts';
+import { historyAt, type NarratedRun } from '../../step/run.ts';
 import type { Reconfiguration } from '../../summary/configurations.ts';
-import { candidaciesBetween, reconfigurationsBetween, summarize } from '../../summary/summary.ts';
+import { candidaciesBetween, hasOutcomes, reconfigurationsBetween, summarize } from '../../summary/summary.ts';
 import { type Candidate, type Claim, found } from '../claims/claim.ts';
 import { type Instance, nodesOf, OUTAGE } from '../claims/instances.ts';
 import { coverOfNotes } from './notes.ts';
@@ -52,10 +52,19 @@ export function removedLeader({ state }: Range): Candidate {
     : undefined;
 }
 
-function unawareAt({ run }: Range, step: number): readonly NodeId[] {
+function unawareAt({ run }: Pick<Range, 'run'>, step: number): readonly NodeId[] {
   if (reconfigurationsBetween(run, 0, step).length === 0) return [];
   const unaware = unawareOfRemoval(run.frame(step), historyAt(run, step));
   return unaware.filter((node) => isRunning(node) && node.state !== 'StateLeader').map(({ id }) => id);
+}
+
+/** Names the removed nodes that have started an election since their removal. Playback says so long before the run has an outcome. */
+export function campaigningOutsiders(run: NarratedRun, step: number): Candidate {
+  if (!hasOutcomes(run.setup()) || run.hidesOutcomes === true) return undefined;
+  const unaware = unawareAt({ run }, step);
+  const since = unaware.length === 0 ? step : (reconfigurationsBetween(run, 0, step).at(-1)?.frame ?? step);
+  const nodes = nodesOf(candidaciesBetween(run, since, step)).filter((id) => unaware.includes(id));
+  return nodes.length === 0 ? undefined : { type: 'unaware', nodes, campaigners: nodes, effect: 'none' };
 }
 
 /** Names the removed nodes that still count themselves as members, and says what their elections do. That is old news unless they depose. */

@@ -10,6 +10,7 @@ import { returnsOf } from './followers.ts';
 import { newLeader, replacement, stayingLeader } from './leaders.ts';
 import { coverOfLine, LINE_RANKS, type Line, type LineOptions, linesOf, premiseOf } from './lines.ts';
 import { impasseIn } from './liveness.ts';
+import { campaigningOutsiders } from './members.ts';
 import { currentLeadership, hasRunningLeader, isBrief, latestCommand, MANY, type Range, winsAfter } from './range.ts';
 import { coverOfRequests, refusalBeforeWin, resultOf, withoutRepeatedChanges } from './requests.ts';
 import { coverOfState, stateClaims, statement } from './state.ts';
@@ -25,7 +26,7 @@ export function outcomeFindings(range: Range, options: LineOptions): Findings {
   const impasse = options.omitsLiveness ? undefined : impasseIn(range, range.state === undefined);
   return {
     claims: found(...(isBrief(range) ? [] : history(scope)), impasse, withRole('state', presentState(range))),
-    changes: range.state?.isInterim ? [] : changesOf(range),
+    changes: range.state?.isInterim ? found(campaigningOutsiders(range.run, range.to)) : changesOf(range),
     oldNews: premiseOf(range),
     explain: (headline) => mostTellingLines(range, headline, linesOf(range, headline, options)),
   };

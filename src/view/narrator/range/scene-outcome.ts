@@ -17,8 +17,13 @@ export function toldOutcomeAt(run: NarratedRun, step: FrameNumber, isDetailed: b
   if (scene === undefined) return beforeCommands(outcomeAt(run, step));
   if (run.scenes?.some(({ frame, name }) => frame === step && name !== '')) return undefined;
   if (isFinalOutcome(run, run.frame(step)) || (step === scene.end && scenes.stepOf(scene) === step)) return sceneOutcome(run, scene, step);
-  const stop = run.keyEvents().stopBefore(step + 1);
-  const isRoutine = !isDetailed && run.keyEvents().at(step) === undefined && run.keyEvents().isIdleRound(stop);
+  const events = run.keyEvents();
+  let stop = events.stopBefore(step + 1);
+  // A node that is cut off keeps starting elections, which change nothing about the outcome.
+  const isFutile = (at: FrameNumber): boolean =>
+    events.at(at)?.kind === 'candidate' && run.frame(at).flights.every(({ sentIn, status }) => sentIn !== at || status === 'lost');
+  while (stop > scene.start && isFutile(stop)) stop = events.stopBefore(stop);
+  const isRoutine = !isDetailed && events.at(step) === undefined && events.isIdleRound(stop);
   if (isRoutine && stop >= scene.start && isFinalOutcome(run, run.frame(stop))) return sceneOutcome(run, scene, stop);
   return outcomeAt(run, step);
 }

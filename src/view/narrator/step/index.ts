@@ -4,6 +4,7 @@ import type { Narrator, ToldOutcome } from '../../step/narrator.ts';
 import type { NarratedRun } from '../../step/run.ts';
 import { announcementAt } from '../commands/first-commands.ts';
 import { lastingLag } from '../find/followers.ts';
+import { campaigningOutsiders } from '../find/members.ts';
 import { toldOutcomeAt } from '../range/scene-outcome.ts';
 import { subjectOf } from '../subject.ts';
 import { withOutcome } from '../words/outcome-text.ts';
@@ -19,8 +20,8 @@ function outcomeAt(run: NarratedRun, step: FrameNumber, isDetailed: boolean): To
 export const NARRATOR: Narrator<NarratedRun> = {
   outcomeAt,
   announcementAt,
-  lastingLagAt: (run, step, text) => {
-    const lag = lastingLag(run, step);
-    return lag && new Words(run, text).plain([lag]);
+  lastingTroubleAt: (run, step, text) => {
+    const trouble = campaigningOutsiders(run, step) ?? lastingLag(run, step);
+    return trouble && new Words(run, text).plain([trouble]);
   },
 };

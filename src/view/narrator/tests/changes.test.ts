@@ -88,8 +88,10 @@ test('a follower behind a slow link is named with its cause, in the caption, the
   expect(alsoOf(outcome)).toBe('Node 5 is 12 entries behind because its link to the leader is slow.');
   expect(outcome.gist.text.text).toContain(alsoOf(outcome));
   expect(alsoOf(outcomeOf(run, from, ZH))).toBe('节点 5 落后 12 个条目，因为其与领导者之间的链路很慢。');
-  expect(NARRATOR.lastingLagAt(run.run, run.world.head.number, EN)).toBe('Node 5 is still behind because its link to the leader is slow.');
-  expect(NARRATOR.lastingLagAt(run.run, from, EN)).toBeUndefined();
+  expect(NARRATOR.lastingTroubleAt(run.run, run.world.head.number, EN)).toBe(
+    'Node 5 is still behind because its link to the leader is slow.',
+  );
+  expect(NARRATOR.lastingTroubleAt(run.run, from, EN)).toBeUndefined();
 });
 
 test('a link that has been healed is not said to be slow, and the catch-up replaces “led throughout”', () => {

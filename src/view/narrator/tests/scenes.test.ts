@@ -101,3 +101,26 @@ test('a scene does not name a shape of the network that its next command has rep
   const run = demonstrate({}, [(head) => hubCommand(head, 4), (head) => topologyCommand('ring', head)]);
   expect(rowsOf(run).at(-1).commands).toMatch(/^The links form a ring/);
 });
+
+test('a link tells its scene while a node that is cut off keeps starting elections', () => {
+  const settling = new SettlingRun({ voters: 3, firstTimeouts: [150, 290, 290] }, 1).wait(300_000);
+  settling.give({ type: 'partition', groups: [[3], [1, 2]] }).settle();
+  settling.write('8').settle();
+  const start = settling.world.head.number;
+  const run = withScenes(settling.wait(1_000_000));
+  const steps = settling.world.frames.slice(start).map(({ number }) => number);
+  const routine = steps.filter((step) => run.keyEvents().at(step) === undefined && run.frame(step).event.node !== 3);
+  expect(steps.some((step) => run.keyEvents().at(step)?.kind === 'candidate')).toBe(true);
+  expect([...new Set(routine.map((step) => stepAt(run, step).sentences(EN).headline.text))]).toEqual(['x=8 is committed.']);
+});
+
+test('playback names a removed node as soon as it campaigns', () => {
+  const settling = new SettlingRun({ voters: 3, firstTimeouts: [150, 290, 290] }, 1).wait(300_000);
+  const changes = [{ type: 'ConfChangeRemoveNode', nodeId: 3 }];
+  settling.give(
+    { type: 'partition', groups: [[3], [1, 2]] },
+    { type: 'conf-change', node: 1, changes, transition: 'ConfChangeTransitionAuto', v1: false },
+  );
+  const troubleAfter = (micros) => settling.wait(micros).run.narrator.lastingTroubleAt(settling.run, settling.world.head.number, EN);
+  expect([troubleAfter(50_000), troubleAfter(400_000)]).toEqual([undefined, 'Node 3 does not know that it was removed.']);
+});
