@@ -6,8 +6,11 @@ import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { randomRun } from '#testkit/scenario/transfer/random-run';
 import { memoryStorage, testPool } from '#testkit/session/session';
+import { WHOLE_ZH as ZH } from '#testkit/view/text/whole-catalogue';
+import { EN } from '#view/text';
 import { comparisonState } from '../state/comparison.ts';
 import { compare, framesShown, openCompared, outcomesOf, scenarioOf } from './comparison.testkit.ts';
+import { outcomesAt } from './outcomes.ts';
 
 const STALE_CANDIDATE = [
   ...['manual on', 'timeout 1', 'deliver-all', 'partition 5 | rest', 'put x = 1 at 1', 'deliver-all'],
@@ -65,6 +68,16 @@ describe('the first difference', () => {
 });
 
 describe('the outcomes', () => {
+  test('are told once for the same frames and language', async () => {
+    const { comparison } = await compare(scenarioOf(CRASH), 'without 2');
+    await comparison.showOutcome();
+    const open = { ...comparison.store.getState().runs, comparison };
+    const outcome = outcomesAt(open, numbers(comparison), EN);
+    expect(outcomesAt(open, numbers(comparison), EN)).toBe(outcome);
+    expect(outcomesAt(open, numbers(comparison), ZH).headlines).not.toEqual(outcome.headlines);
+    expect(outcomesAt(open, [0, 0], EN).headlines).not.toEqual(outcome.headlines);
+  });
+
   test('show that only a no-op commits the write of a crashed leader', async () => {
     const steps = ['when agreed: wait', 'past 100ms: put x = 1 at 1', 'when nodes[2].durable == 1 and nodes[3].durable == 1: crash 1'];
     const outcome = await outcomesOf(await compare(scenarioOf(steps, [...THREE_NODES, 'algorithm: paper']), 'change no-op-on-election'));

@@ -8,7 +8,25 @@ import type { Catalogue } from '#view/text';
 import type { OpenComparison } from '../state/comparison.ts';
 import { cursorOf, runWithoutScenes } from '../state/comparison.ts';
 
-export function outcomesAt(
+interface LatestOutcome {
+  readonly key: string;
+  readonly text: Catalogue;
+  readonly outcome: ComparedOutcome;
+}
+
+const latestOutcomes = new WeakMap<OpenComparison, LatestOutcome>();
+
+/** Several parts of the page ask for the same outcomes, so the latest ones are kept. */
+export function outcomesAt(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
+  const key = mapPair(open.comparison.sessions, (session, side) => `${frames[side]} ${session.frame(frames[side]).hash}`).join();
+  const latest = latestOutcomes.get(open);
+  if (latest?.key === key && latest.text === text) return latest.outcome;
+  const outcome = tellOutcomes(open, frames, text);
+  latestOutcomes.set(open, { key, text, outcome });
+  return outcome;
+}
+
+function tellOutcomes(
   { comparison: { sessions }, versus, alignment, transfer }: OpenComparison,
   frames: Pair<FrameNumber>,
   text: Catalogue,

@@ -85,8 +85,7 @@ export function usePosition(open: OpenComparison): Position {
   useStore(sessions[0].store, keyOf(0));
   useStore(sessions[1].store, keyOf(1));
   const frames = statedFrames();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the string holds the frames, and `open` changes with the second run.
-  const outcome = useMemo(() => frames && outcomesAt(open, frames, text), [open, frames?.join(), text]);
+  const outcome = frames && outcomesAt(open, frames, text);
   const story = storyPosition(open, playing);
   if (playing) return { story, sides: undefined, difference: undefined, harm: undefined, outcome };
   const shown = mapPair(sessions, cursorOf);

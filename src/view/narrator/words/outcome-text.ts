@@ -92,13 +92,12 @@ function remedyButton(state: SettledState, { own }: Words, { story }: Catalogue)
 /** An outcome replaces the sentence of a routine event, and stands above that of a key event. */
 export function withOutcome(
   run: NarratedRun,
-  outcome: Outcome,
+  step: FrameNumber,
+  described: OutcomeText,
   own: StepSentences,
   { isKey, isDetailed }: { readonly isKey: boolean; readonly isDetailed: boolean },
   text: Catalogue,
 ): StepSentences {
-  const described = describeOutcome(run, outcome, text);
-  const { to: step } = outcome;
   const words = new Words(run, text);
   const isViolation = run.frame(step).violations.length > run.frame(step - 1).violations.length;
   const eventText = sentences({ text }, own.headline.text, isDetailed ? own.reason?.text : undefined) ?? '';
