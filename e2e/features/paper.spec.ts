@@ -28,7 +28,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
     .getByRole('dialog')
     .getByRole('button', { name: /^Create/ })
     .click();
-  await expect(page.getByRole('region', { name: 'Algorithm' })).toContainText('The paper’s Raft (Figure 2)');
+  await expect(page.getByRole('region', { name: 'Algorithm' })).toContainText('The paper’s Raft (Figures 2, 13)');
   await transport(page).play.click();
   await expect(cluster.leader()).toHaveCount(1, SLOW);
   await cluster.pause();
