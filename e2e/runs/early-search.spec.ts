@@ -1,6 +1,7 @@
 /** A query that is typed and submitted while the index is still being built loses no key, and opens its first result. */
+import { deflate } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { scenarioNamed } from '../support/controls.ts';
+import { scenarioNamed, teach } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -21,4 +22,13 @@ test('in the gallery', async ({ page }) => {
   await field.fill('hibernating regions');
   await field.press('Enter');
   await expect(scenarioNamed(page, 'Hibernating regions')).toBeVisible();
+});
+
+test('in the picker of a lecture’s parts', async ({ page }) => {
+  await page.goto(`./#lecture?lecture=${await deflate(JSON.stringify({ version: 2, title: 'Week 3', parts: [] }))}`);
+  await page.getByRole('button', { name: 'Edit a copy' }).click();
+  await teach(page).addPart.click();
+  await page.getByRole('searchbox').fill('https://example.org/flotilla/#figure-8?step=5');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toContainText(['Live run']);
 });

@@ -8,7 +8,7 @@ import type { ManualSection } from './manual-sections.ts';
 import { useSearchEntries } from './search-entries.ts';
 
 /** Returns true once `findAnswers` can answer at once for these entries and this manual. */
-export function useIsIndexed(entries: readonly SearchEntry[], manual?: readonly ManualSection[]): boolean {
+export function useIsIndexed(entries: readonly SearchEntry[] = NO_ENTRIES, manual?: readonly ManualSection[]): boolean {
   const text = useText();
   const index = indexFor(text, entries, manual);
   const [, render] = useReducer((renders: number) => renders + 1, 0);
