@@ -37,7 +37,11 @@ for (const viewport of [LAPTOP, PHONE]) {
     await new ClusterPage(page).open('', 'remembered');
     await expect(page.locator('header small:not(.hidden-text *):visible')).toHaveText('Raft, step by step');
     await expect(page.locator('[data-part="logs"]').getByText('Logs', { exact: true }).filter({ visible: true })).toBeInViewport();
-    await expect(page.locator('[data-part="logs"]').getByText(/^(progress|Leader \d’s view)$/)).toBeInViewport();
+    // The progress states wait for the browser's second visit.
+    const progress = page.locator('[data-part="logs"]').getByText(/^(progress|Leader \d’s view)$/);
+    await expect(progress).toHaveCount(0);
+    await page.reload();
+    await expect(progress).toBeInViewport();
   });
 
   test(`at ${viewport.width} pixels, stepping through the first election ends with two invitations`, async ({ page }) => {
@@ -117,7 +121,7 @@ test('Faults pauses the leader, and leads to the faults of a link and of a disk'
   await cluster.choose('faults', 'Resume node 3');
   await expect(cluster.node(3)).not.toHaveAccessibleName(/paused/);
   await cluster.choose('faults', 'Lose or delay messages…');
-  await expect(page.getByRole('textbox', { name: /^Loss/ })).toBeInViewport();
+  await expect(page.getByRole('spinbutton', { name: /^Loss/ })).toBeInViewport();
   await cluster.choose('faults', 'Disk and clock faults…');
   await expect(page.getByRole('tabpanel').getByRole('combobox').first()).toBeInViewport();
   await expect(page.getByRole('grid')).toBeInViewport();

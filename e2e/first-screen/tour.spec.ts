@@ -85,8 +85,8 @@ const STEPS: readonly ((reader: Reader, page: Page) => Promise<void>)[] = [
     await expect(reader.narration).toContainText('Node 3 wins the election');
     await reader.press('Why?');
     await reader.press('Rule and source');
-    const rule = page.getByRole('listitem').filter({ hasText: 'quorumSize' }).first();
-    await expect(rule).toHaveText(/^Majority quorums\. A quorum is more than half of the voters.*majorityVote/);
+    const rule = page.getByRole('listitem').filter({ hasText: 'Majority quorums' }).first();
+    await expect(rule).toHaveText(/^Majority quorums\. A quorum is more than half of the voters.*paper §5\.2/);
   },
   async function writeValue(reader) {
     await reader.key('End');

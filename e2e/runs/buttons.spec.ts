@@ -226,13 +226,10 @@ test('on a screen without a run, ? opens Help, and the search opens a challenge'
   await expect(learn(page).lesson).toContainText('Survive two crashes');
 });
 
-test('a new cluster with the paper’s algorithm has snapshots if it has an interval', async ({ page }) => {
+test('a new cluster with the paper’s algorithm has snapshots, with or without an interval', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  for (const [interval, snapshots] of [
-    [5, true],
-    [0, undefined],
-  ]) {
+  for (const interval of [5, 0]) {
     await page.keyboard.press('a');
     await dialogs(page)
       .scenarios.getByRole('button', { name: /^New cluster/ })
@@ -246,7 +243,7 @@ test('a new cluster with the paper’s algorithm has snapshots if it has an inte
     await expect(page).not.toHaveURL(before);
     await cluster.settled();
     const setup = (await decodeLink(new URL(page.url()).hash, presetScenario)).value.scenario.cluster;
-    expect([setup.algorithm, setup.snapshots, setup.snapshotEvery]).toEqual(['paper', snapshots, interval]);
+    expect([setup.algorithm, setup.snapshots, setup.snapshotEvery]).toEqual(['paper', true, interval]);
   }
 });
 
