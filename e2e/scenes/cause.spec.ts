@@ -51,7 +51,7 @@ test('in a comparison, a request arrives on both sides before their nodes decide
 
 test('in a first visit, a full tally lasts as long as its headline, and no headline returns', async ({ page }) => {
   await page.goto('./');
-  await expect(page.getByText('is its election timer')).toBeVisible();
+  await expect(page.getByText('is its election timer').first()).toBeVisible();
   const seen = await page.evaluateHandle(() => {
     const headlines = [];
     const look = () => {
