@@ -4,6 +4,8 @@ import { FakeStorage } from '#testkit/page/storage';
 import { appendParts } from './append-parts.ts';
 import { LECTURE, LECTURE_LIMITS, LECTURE_PREFIX } from './lecture.ts';
 
+await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());
+
 const SLIDE = { type: 'slide', title: 'Terms', text: '' };
 const partsOf = (id) => workStore.read(LECTURE, LECTURE_PREFIX + id).parts;
 
