@@ -11,7 +11,7 @@ const isDeaf = (run, node, leader) =>
   runs(node) && node.id !== leader.id && ['MsgHeartbeat', 'MsgApp'].every((type) => !carries(run, leader, node, type));
 const deafTo = (run, leader) => idsWith(run, (node) => halvesOf(node.conf).flat().includes(node.id) && isDeaf(run, node, leader));
 
-/** What keeps a node from winning although it reaches a majority. */
+/** The obstacles that keep a node from winning although it reaches a majority. */
 const OBSTACLES = {
   leads: (_, hub) => leads(hub),
   follows: (run, hub, { leaders }) => hears(run, leaders)(hub),

@@ -21,7 +21,7 @@ function hasOvertaken(run, { frame }) {
 
 const isOutsider = (run, { frame, node }, id) => !isMemberOf(run.node(node, frame).conf, id);
 
-/** What a kind's sentence says beyond the fact itself. */
+/** The checks of what a kind's sentence says beyond the fact itself. */
 const CONDITIONS = {
   deliver: hasArrived,
   AppendRejected: hasOvertaken,

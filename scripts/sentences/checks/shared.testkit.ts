@@ -1,4 +1,4 @@
-/** What several checks ask about requests, majorities and links. `run` is the `Evidence` of a range. */
+/** The questions that several checks ask about requests, majorities and links. `run` is the `Evidence` of a range. */
 import { entriesOf } from '#sim';
 import { isSame, lastEntryOf, runs } from '../evidence.testkit.ts';
 

@@ -1,4 +1,4 @@
-/** What a step needs from the narrator, which tells ranges of steps. A run brings its narrator along, so steps never import it. */
+/** The interface to the narrator, which tells ranges of steps. A run brings its narrator along, so steps never import it. */
 import type { EntryId } from '#raft';
 import type { Command, FrameNumber } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -39,7 +39,7 @@ export interface OutcomeText {
   readonly now: Sentence | undefined;
   /** Like `now`, for a text that further commands may follow. It does not promise that the leader stays. */
   readonly nowWithoutPromise: Sentence | undefined;
-  /** What the caption says under the headline. `isUrgent`: it reports a violation or a failure, so no invitation may replace it. */
+  /** The caption's text under the headline. `isUrgent`: it reports a violation or a failure, so no invitation may replace it. */
   readonly gist: { readonly text: Sentence; readonly isUrgent: boolean } | undefined;
   /** Says which steps the outcome covers. */
   readonly since: string;

@@ -1,4 +1,4 @@
-/** What every language reads from the parts of a claim in the same way. */
+/** Helpers that read the parts of a claim in the same way for every language. */
 import type { NodeFailure } from '#node';
 import type { ConfState, Message, NodeId } from '#raft';
 import type { Hindrance, LagPart } from '../narrator/claims/followers.ts';

@@ -58,7 +58,7 @@ interface TableProps extends Pick<ConfirmRowsProps, 'book' | 'list'> {
   readonly onConfirm: (confirmations: readonly Confirmation[]) => void;
 }
 
-/** What the teacher has changed in a line of the table. */
+/** The teacher's changes to a line of the table. */
 interface Edit {
   readonly option?: string;
   readonly isTicked: boolean;

@@ -79,7 +79,7 @@ interface ListDialogProps extends Omit<SplitDialogProps<string>, 'current' | 'on
   readonly isReady?: boolean;
 }
 
-/** What was typed before the list could be searched. */
+/** A query that was typed before the list could be searched. */
 interface EarlyQuery {
   readonly text: string;
   readonly isSubmitted: boolean;

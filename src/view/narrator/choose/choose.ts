@@ -40,7 +40,7 @@ export interface Caption {
 }
 
 interface Headline extends Omit<Caption, 'reason'> {
-  /** What the pattern's own claims cover. */
+  /** The instances that the pattern's own claims cover. */
   readonly covered: readonly Instance[];
 }
 

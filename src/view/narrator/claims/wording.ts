@@ -1,4 +1,4 @@
-/** What a language must supply for the claims. */
+/** The words that a language must supply for the claims. */
 import type { ClientOp } from '#node';
 import type { Entry, MessageType } from '#raft';
 import type { PropertyName } from '#sim';

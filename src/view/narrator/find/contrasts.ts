@@ -20,7 +20,7 @@ export interface Contrast {
   readonly role: Role;
   /** The run whose sentence is the headline. */
   readonly side: Side;
-  /** What each run has to say. Each claim is a sentence, unless `isHeadline` makes them the clauses of one. */
+  /** The claims of each run. Each claim is a sentence, unless `isHeadline` makes them the clauses of one. */
   readonly claims: Pair<readonly Claim[]>;
   readonly isHeadline?: true;
 }

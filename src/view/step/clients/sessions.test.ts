@@ -1,4 +1,4 @@
-/** What becomes of a request that is in the log twice, or arrives very late, and what the page says about it. */
+/** Tests what becomes of a request that is in the log twice, or arrives very late, and what the page says about it. */
 import { expect, test } from 'vitest';
 import { entryAt, LocalRun, NEW_CLUSTER } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';

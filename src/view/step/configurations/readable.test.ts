@@ -1,4 +1,4 @@
-/** What the picture says about configurations, sessions and leases. */
+/** Tests what the picture says about configurations, sessions and leases. */
 import { expect, test } from 'vitest';
 import { entryAt } from '#sim';
 import { runSteps } from '#testkit/scenario/file/steps';

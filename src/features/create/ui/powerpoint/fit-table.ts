@@ -9,7 +9,7 @@ type Row = readonly Paragraph[];
 
 export interface FittedTable extends Table {
   readonly size: number;
-  /** Of the columns and of the rows, in inches. */
+  /** The sizes of the columns and of the rows, in inches. */
   readonly widths: readonly number[];
   readonly heights: readonly number[];
 }
