@@ -78,7 +78,8 @@ test('every important change of a scene is told truly, and a quiet scene gains n
 }, 1_800_000);
 
 test('a scene of writes, crashes and partitions has no sentence about a notable fact or a request’s history', () => {
-  const scenes = seeds(24).flatMap((seed) => scenesOf(ordinaryRun, seed));
+  // In the last run, a restarted node refuses its vote in a term that is long over.
+  const scenes = [...seeds(24), 384].flatMap((seed) => scenesOf(ordinaryRun, seed));
   // A recovery only replaces a headline which would say that nothing has happened.
   const gained = scenes.flatMap(({ name, told }) =>
     captionOf(told).flatMap(({ type, kind }) => (type in HISTORY_EN && type !== 'recovered' ? `${name}: ${kind ?? type}` : [])),
@@ -101,7 +102,8 @@ function problemsOfComparison(comparison) {
 test('no comparison calls an important difference a detail, and its claims are true', async () => {
   const problems = [];
   let contrasts = 0;
-  for (const seed of seeds(21)) {
+  // In the last two runs, a former leader fails its pre-votes, and one command is a demotion in only one run.
+  for (const seed of [...seeds(21), 473, 485]) {
     const comparison = await comparisonOf(seed);
     if (comparison === undefined) continue;
     if (comparison.sentences !== undefined) contrasts += 1;

@@ -75,7 +75,10 @@ export class Evidence {
     const kind = kindOf(command);
     if (kind === undefined) return;
     const call = calls.find(({ askedIn }) => askedIn === step)?.call;
-    this.requests.push({ step, node: command.node, kind, call, note });
+    const [change, another] = command.changes ?? [];
+    const { voters } = this.node(command.node, step - 1).conf;
+    const isDemotion = change?.type === 'ConfChangeAddLearnerNode' && another === undefined && voters.includes(change.nodeId);
+    this.requests.push({ step, node: command.node, kind: isDemotion ? { ...kind, roleChange: { type: 'demotion' } } : kind, call, note });
   }
 
   #readRole({ number: step, event, facts }, before, after) {

@@ -16,7 +16,9 @@ import { STATE_CHECKS } from './state.testkit.ts';
 import { VIOLATION_CHECKS, violationsOf } from './violations.testkit.ts';
 
 const countOf = ({ requests }, { kind }) => requests.filter((each) => isAlike(each.kind, kind)).length;
-const isAlike = (a, b) => JSON.stringify([a.type, a.op, a.changes, a.to]) === JSON.stringify([b.type, b.op, b.changes, b.to]);
+const isAlike = (a, b) => identityOf(a) === identityOf(b);
+/** One command can add a learner in one run and demote a voter in the other, which are different requests. */
+const identityOf = ({ type, op, changes, to, roleChange }) => JSON.stringify([type, op, changes, to, roleChange?.type === 'demotion']);
 
 /** In a comparison, `run.other` is the evidence of the other run. */
 const ABSENT = {

@@ -165,10 +165,9 @@ const lostCopy = (run, isCopy, wereDropped) => run.losses.find((loss) => isCopy(
 function wereResent(run, isWanted, { nodes, wereDropped }) {
   return nodes.every((id) => {
     const isCopy = isCopyFor(id, isWanted);
-    const { id: lost, sentIn } = lostCopy(run, isCopy, wereDropped);
-    return run.frames.some(
-      ({ event: { type, flight } }) => type === 'deliver' && flight.sentIn > sentIn && isCopy(flight) && flight.copyOf !== lost,
-    );
+    const lost = lostCopy(run, isCopy, wereDropped);
+    const isResent = (flight) => flight.sentIn > lost.sentIn && isCopy(flight) && flight.copyOf !== lost.id;
+    return lost !== undefined && run.frames.some(({ event }) => event.type === 'deliver' && isResent(event.flight));
   });
 }
 

@@ -96,7 +96,9 @@ export function stayingLeader(range: Range): readonly Claim[] {
   const leader: Claim = { type: ledThroughout ? 'led-throughout' : 'leads', node, role: 'leader', covers };
   const hasNewNode = frame.nodes.length > run.frame(range.scene === undefined ? Math.max(0, since - 1) : summary.from).nodes.length;
   const newcomers = hasNewNode ? newcomersOf(frame) : [];
-  const winners = summary.leaders.filter((each) => each.frame >= since).map((each) => each.node);
+  // With PreVote, a former leader campaigns without leaving the term that it has won.
+  const wins = summary.leaders.filter((each) => each.frame >= since || each.term === nodeOf(frame.nodes, each.node)?.term);
+  const winners = wins.map((each) => each.node);
   const lost = summary.campaigns.filter((each) => each.frame >= since && each.node !== node && !winners.includes(each.node));
   const rivals = summary.commands.length === 0 ? [] : lost.map((each) => each.node);
   const wereCandidates = lost.every(({ terms }) => terms.length > 0);

@@ -27,7 +27,9 @@ export function rememberedVote(range: Range): Candidate {
     const voter = nodeOf(run.frame(restart).nodes, nodeIn(run.frame(restart)));
     if (voter === undefined || voter.vote === 0) continue;
     const steps = keyStepsBetween(run.keyEvents(), restart, to).map((step) => run.frame(run.keyEvents().at(step)?.decision ?? step));
+    // A vote decides nothing in a term that another node has already left.
     const refusals = steps
+      .filter((frame) => frame.nodes.every(({ term }) => term <= voter.term))
       .flatMap((frame) => (nodeIn(frame) === voter.id ? frame.facts : []))
       .filter((fact) => fact.type === 'VoteRejected');
     const refusal = refusals.find(
