@@ -76,7 +76,7 @@ export class Evidence {
     if (kind === undefined) return;
     const call = calls.find(({ askedIn }) => askedIn === step)?.call;
     const [change, another] = command.changes ?? [];
-    const { voters } = this.node(command.node, step - 1).conf;
+    const voters = this.node(command.node, step - 1)?.conf.voters ?? [];
     const isDemotion = change?.type === 'ConfChangeAddLearnerNode' && another === undefined && voters.includes(change.nodeId);
     this.requests.push({ step, node: command.node, kind: isDemotion ? { ...kind, roleChange: { type: 'demotion' } } : kind, call, note });
   }

@@ -8,7 +8,8 @@ import { problemsOfComparison, problemsOfOutcome } from './verify.testkit.ts';
 const seeds = (count) => Array.from({ length: sampleSize(10 * count, count / 2) }, (_, seed) => seed);
 
 test('every outcome on the way is true', () => {
-  const problems = seeds(210).flatMap((seed) => {
+  // In the last run, a slow disk makes a transfer's election end after the leader has given the transfer up.
+  const problems = [...seeds(210), 1_279].flatMap((seed) => {
     const settling = runOf(seed);
     const { run, world } = settling;
     const commands = world.frames.filter(({ event }) => event.type === 'command' && !event.by).map(({ number }) => number);

@@ -42,6 +42,15 @@ function problemsOfScenes(run, rows) {
   ];
 }
 
+test.each([286, 2_054])('in run %i, a leader whose majority is in a later term is not called healthy', (seed) => {
+  const settling = runOf(seed);
+  settling.settle();
+  const run = withScenes(settling);
+  const outcomes = sceneOutcomes(run);
+  expect(outcomes.map(({ state }) => state?.type)).toContain('leader-alone');
+  expect(outcomes.flatMap((outcome) => problemsOfOutcome(run, outcome))).toEqual([]);
+});
+
 test.each([
   ['with every fault', runOf, 210],
   ['that are improvised', improvisedRun, 96],

@@ -6,7 +6,7 @@ import { type ClientCall, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import type { AnyFact, FactOf } from '../frame/fact-types.ts';
 import type { Catalogue, EventText } from '../text/catalogue.ts';
 import type { EntryRange } from '../text/en/events.ts';
-import { narratedChange, textUnderRules } from './changed-rules.ts';
+import { narratedChanges, textUnderRules } from './changed-rules.ts';
 import { committedText, rangeName } from './entry-names.ts';
 
 /** The parts from which a step's headline and reason are composed: the event, its cause, and its further effects. */
@@ -42,8 +42,8 @@ export interface RunEvent {
 export interface Context extends RunEvent {
   readonly t: EventText;
   readonly text: Catalogue;
-  /** The prepared change of the paper's algorithm, or the one that equals a broken rule. */
-  readonly change?: ChangeId | undefined;
+  /** The prepared change of the paper's algorithm, or those that equal the broken rules. */
+  readonly changes: readonly ChangeId[];
   /** Without it, no sentence compares a value with the cluster's own. */
   readonly setup?: ClusterSetup | undefined;
 }
@@ -58,7 +58,7 @@ export function runEventOf(frame: Frame, previous: Frame | undefined): RunEvent 
 
 export function contextOf(frame: Frame, previous: Frame | undefined, catalogue: Catalogue, setup?: ClusterSetup): Context {
   const text = textUnderRules(catalogue, frame, setup);
-  return { ...runEventOf(frame, previous), t: text.events, text, change: narratedChange(frame, setup), setup };
+  return { ...runEventOf(frame, previous), t: text.events, text, changes: narratedChanges(frame, setup), setup };
 }
 
 /** Returns the clients' calls that got their responses in this event. */

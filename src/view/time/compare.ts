@@ -125,7 +125,7 @@ export function actText(text: Catalogue, command: Command, previous: Frame, setu
   const [network] = setsAllCuts ? networkAfterEach(setup, previous.nodes.length, [command]) : [];
   const frame = { ...previous, links: network?.links ?? previous.links };
   return commandText(
-    { frame, previous, id: 0, before: undefined, after: undefined, t: text.events, text, message: undefined, command },
+    { frame, previous, id: 0, before: undefined, after: undefined, t: text.events, text, message: undefined, command, changes: [] },
     command,
   );
 }

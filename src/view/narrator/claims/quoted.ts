@@ -8,7 +8,8 @@ export interface QuotedFacts {
   /** Why Raft does not promise the violated property in this run. */
   excuse: { violation: Violation };
   /** A part of the description of a key event. A step need not have every part. */
-  step: { step: FrameNumber; part: 'headline' | 'cause' | 'outcomes' | 'effect' | 'because' | 'so' };
+  /** `event` is the event together with its reason, which may refer back to it. */
+  step: { step: FrameNumber; part: 'headline' | 'event' | 'cause' | 'outcomes' | 'effect' | 'because' | 'so' };
   'took-snapshot': { node: NodeId; index: Index };
   'is-leader': { node: NodeId };
   'not-yet-member': { node: NodeId };

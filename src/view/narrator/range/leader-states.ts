@@ -72,9 +72,11 @@ export function leaderOutcome(
   const problem = staleLeader(clusterOf(frame, setup, leaders.at(-1) as NodeView), wonTerm) ?? uncommittedEntry(cluster, isCommitted);
   if (problem !== undefined) return problem;
   if (!idsOf(members).includes(leader.id)) return { type: 'leader-removed', leader, nodes };
-  if (!decides(reached)) {
-    const remedy = majorityRepair(frame, setup, leader.conf);
-    return { type: 'leader-alone', leader, reached: acknowledgersOf(frame, setup, leader), nodes, remedy };
+  const acknowledgers = acknowledgersOf(frame, setup, leader);
+  if (!decides(acknowledgers)) {
+    // No repair helps if the links already connect a majority, part of which is in a later term.
+    const remedy = decides(reached) ? undefined : majorityRepair(frame, setup, leader.conf);
+    return { type: 'leader-alone', leader, reached: acknowledgers, nodes, remedy };
   }
   if (leader.conf.votersOutgoing.length > 0 && !leader.conf.autoLeave) return { type: 'joint', leader, nodes };
   return extraEntry(cluster) ?? servingLeader(cluster);

@@ -1,5 +1,6 @@
 /** The sentences that the narrator shares with single steps, playback and the picture. */
 import { impasseHeadline, impasseReason } from '../../network/liveness-text.ts';
+import { sentences } from '../../step/context.ts';
 import { electionFailureText } from '../../step/elections/failed-election.ts';
 import { harmSentence } from '../../step/harm.ts';
 import type { NarratedRun } from '../../step/run.ts';
@@ -16,6 +17,7 @@ const QUOTES: { readonly [Type in keyof QuotedFacts]: Quote<QuotedFacts[Type]> }
   excuse: ({ violation }, text, run) => expectedText(text, run.frame(violation.frame), violation),
   step: ({ step, part }, text, run) => {
     const clauses = stepClauses(run, run.keyEvents().at(step)?.decision ?? step, text);
+    if (part === 'event') return sentences({ text }, clauses.what, clauses.because);
     if (part === 'cause') return clauses.result && (clauses.cause ?? clauses.what);
     return part === 'headline' ? (clauses.result ?? keyEventSentences(run, step, text).headline) : clauses[part];
   },

@@ -42,7 +42,7 @@ export function narrateWin(context: Context, voter: NodeId): Clauses {
   const reason = decides(halves) ? text.reasons.wins(halves) : text.reasons.winsWithoutMajority(halves);
   const noOp = appended(context);
   const effect = isFigure2(context) ? (isAlone ? undefined : t.announces()) : noOp && t.winsSo(isAlone, noOp.from);
-  const emptyEntry = context.change === 'no-op-on-election' ? noOp && text.rulebook.changed.emptyEntry(noOp.from) : undefined;
+  const emptyEntry = context.changes.includes('no-op-on-election') ? noOp && text.rulebook.changed.emptyEntry(noOp.from) : undefined;
   const term = after?.term ?? 0;
   const stale = after && staleLeaderBeside(context.frame, after);
   const { headline } = text.story;

@@ -31,7 +31,7 @@ export function narrateVoteRequest(context: Context, message: Message): Clauses 
 }
 
 function narrateCast(context: Context, message: Message, cast: FactOf<'VoteCast'>): Clauses {
-  const { t, id, text, change } = context;
+  const { t, id, text, changes } = context;
   const { reasons } = text;
   const { candidate, candidateLast: theirs, last: own } = cast;
   const sound = RULES.isUpToDate(theirs.term, theirs.index, own.term, own.index);
@@ -41,7 +41,7 @@ function narrateCast(context: Context, message: Message, cast: FactOf<'VoteCast'
   }
   const again = cast.vote === candidate;
   const may = again || RULES.mayVote(cast.vote, 0, candidate, false);
-  if (change !== undefined && !(may && sound)) {
+  if (changes.length > 0 && !(may && sound)) {
     const { changed } = text.rulebook;
     const granted = (again ? reasons.grantsAgain : reasons.grants)(message.term, candidate, theirs, own);
     const reason = may

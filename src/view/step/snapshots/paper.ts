@@ -17,7 +17,7 @@ export function narrateSnapshotTimer(context: Context): Clauses | undefined {
   if (first === undefined) return undefined;
   const { progress, snapshot } = first;
   // These changes move nextIndex below the entries that a follower needs.
-  const skipsEntries = context.change === 'snapshot-on-rejection' || context.change === 'retry-from-start';
+  const skipsEntries = context.changes.includes('snapshot-on-rejection') || context.changes.includes('retry-from-start');
   const reason = skipsEntries ? text.rulebook.changed.nextInSnapshot : undefined;
   if (others.length === 0) return say(t.snapshotSent(id, progress.id, snapshot.index), reason ?? words.needed(progress.id, progress.next));
   const receivers = [first, ...others].map((fact) => fact.progress.id);
@@ -33,7 +33,7 @@ export function narrateInstall(context: Context): Clauses | undefined {
   const { index, term } = call.input.args.snapshot;
   const own = call.before.snapshot?.index ?? 0;
   if (index <= own) return say(t.snapshotIgnored(id, index), words.notNewer(own));
-  const whenMatching = context.change === 'snapshot-discards-log' ? text.rulebook.changed.discardsLog : words.retains;
+  const whenMatching = context.changes.includes('snapshot-discards-log') ? text.rulebook.changed.discardsLog : words.retains;
   const because = (call.before.entries[index - 1]?.term === term ? whenMatching : words.discards)(index, term);
   return { ...say(t.snapshotArrives(id, call.input.from, index), because), effect: restoreText(context) };
 }
