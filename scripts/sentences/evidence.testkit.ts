@@ -78,7 +78,7 @@ export class Evidence {
     const [change, another] = command.changes ?? [];
     const voters = this.node(command.node, step - 1)?.conf.voters ?? [];
     const isDemotion = change?.type === 'ConfChangeAddLearnerNode' && another === undefined && voters.includes(change.nodeId);
-    this.requests.push({ step, node: command.node, kind: isDemotion ? { ...kind, roleChange: { type: 'demotion' } } : kind, call, note });
+    this.requests.push({ step, node: command.node, kind, isDemotion, call, note });
   }
 
   #readRole({ number: step, event, facts }, before, after) {

@@ -15,10 +15,10 @@ import { REQUEST_CHECKS, steadyRequests } from './requests.testkit.ts';
 import { STATE_CHECKS } from './state.testkit.ts';
 import { VIOLATION_CHECKS, violationsOf } from './violations.testkit.ts';
 
-const countOf = ({ requests }, { kind }) => requests.filter((each) => isAlike(each.kind, kind)).length;
-const isAlike = (a, b) => identityOf(a) === identityOf(b);
+const countOf = ({ requests }, request) => requests.filter((each) => identityOf(each) === identityOf(request)).length;
 /** One command can add a learner in one run and demote a voter in the other, which are different requests. */
-const identityOf = ({ type, op, changes, to, roleChange }) => JSON.stringify([type, op, changes, to, roleChange?.type === 'demotion']);
+const identityOf = ({ kind: { type, op, changes, to, roleChange }, isDemotion = roleChange?.type === 'demotion' }) =>
+  JSON.stringify([type, op, changes, to, isDemotion]);
 
 /** In a comparison, `run.other` is the evidence of the other run. */
 const ABSENT = {

@@ -159,7 +159,10 @@ export const STATE_CHECKS = {
     isRunningLeader(run, node) && run.node(node).term === term && run.last.nodes.some((other) => other.term > term),
   'later-term': (run, { nodes }) => eachNode(run, nodes, ({ term }) => term > run.leading.findLast(runs).term),
   'can-commit': (run, { node }) => isForecast(run) && isRunningLeader(run, node),
-  alone: (run, { node }) => run.leader.id === node && !isMajorityOfNodes(run, run.leader, acknowledges(run, run.leader)),
+  // A voter of a later term rejects the leader's entries, even if its link works.
+  alone: (run, { node }) =>
+    run.leader.id === node &&
+    !isMajorityOfNodes(run, run.leader, (voter) => acknowledges(run, run.leader)(voter) && voter.term <= run.leader.term),
   unreached: (run, { nodes }) => eachNode(run, nodes, (node) => !runs(node) || isCutOff(run, node)),
 
   'entry-uncommitted': ofOpenEntry((run, entry) => !isEntryCommitted(run, entry)),
