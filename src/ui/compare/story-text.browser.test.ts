@@ -21,7 +21,7 @@ import { ComparedStage } from './compared-stage.tsx';
 import { comparisonFor } from './controller.ts';
 import { ComparisonLoader } from './loader.tsx';
 
-const SAMPLE = ['own-term-commit', 'majority-suffices', 'no-op', 'joint-consensus'];
+const SAMPLE = ['own-term-commit', 'majority-suffices', 'no-op', 'joint-consensus', 'serial-numbers', 'read-index'];
 const RULES = ADDRESSABLE_RULES.filter(({ id }) => IS_WHOLE || SAMPLE.includes(id));
 
 /** The marks that each session's stage was given last. */

@@ -36,7 +36,7 @@ export function sceneMarks(shown: StorySide, runs: Pair<NarratedRun>, own: reado
 /** Returns false for a mark in a part of the picture that the story leaves out. */
 export function isOnTopic(mark: Mark, { topics, columns, hasValues }: StoryPicture): boolean {
   if (mark.concepts?.includes('logs') && columns === 0) return false;
-  if (mark.shape === 'tag' && mark.column === 'members') return false;
+  if (mark.isOption || (mark.shape === 'tag' && (mark.column === 'members' || mark.column === 'sessions'))) return false;
   if (mark.shape === 'tag' && mark.column === 'values') return hasValues;
   if (mark.shape === 'tag' && mark.column === 'state' && mark.isProgress) return topics.includes('numbers');
   const isProgress = mark.isProgress === true || mark.shape === 'check' || (mark.shape === 'tag' && mark.column === 'state');
@@ -71,13 +71,9 @@ function withCause(marks: readonly Mark[], run: NarratedRun, step: FrameNumber):
   return marksOf(marks, 'cause').length > 0 ? marks : [...marks, ...marksOf(stepAt(run, step).marks, 'cause')];
 }
 
-/**
- * Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows, and so
- * would the sessions, which only the run with the rule shows.
- */
+/** Before the decision, a scene shows a state, without the event that came last. A countdown would announce what follows. */
 function isOfState(mark: Mark): boolean {
-  const isSessions = mark.shape === 'tag' && mark.column === 'sessions';
-  return !mark.revealsAnswer && mark.shape !== 'cause' && mark.shape !== 'countdown' && !isSessions;
+  return !mark.revealsAnswer && mark.shape !== 'cause' && mark.shape !== 'countdown';
 }
 
 /** Labels an entry that an old leader has committed and the new leader lacks. Otherwise the runs would differ only in its shade. */

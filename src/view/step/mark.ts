@@ -108,6 +108,8 @@ export type Mark = Shape & {
   readonly revealsAnswer?: boolean;
   /** It is part of the leader's progress table, which a slide shows only if its scene points at it. */
   readonly isProgress?: boolean;
+  /** It shows one of the cluster's options. A story leaves it out, because its titles say how its runs differ. */
+  readonly isOption?: boolean;
   /** It is left out if a lesson's `hide` names one of these. */
   readonly concepts?: readonly ('terms' | 'timers' | 'votes' | 'logs' | 'commits' | 'progress')[];
 };
