@@ -1,5 +1,6 @@
 /** Finds what a node has kept across a restart. */
-import { type FrameNumber, nodeIn, nodeOf } from '#sim';
+import { type FrameNumber, type NodeView, nodeIn, nodeOf } from '#sim';
+import type { FactOf } from '../../frame/fact-types.ts';
 import type { Candidate } from '../claims/claim.ts';
 import { nodesOf } from '../claims/instances.ts';
 import { keyStepsBetween } from '../range/key-steps.ts';
@@ -22,19 +23,11 @@ export function recovery(range: Range): Candidate {
 
 /** Finds a node that has refused a candidate because of the vote that it cast before its restart. */
 export function rememberedVote(range: Range): Candidate {
-  const { run, to } = range;
+  const { run } = range;
   for (const restart of restartsIn(range)) {
     const voter = nodeOf(run.frame(restart).nodes, nodeIn(run.frame(restart)));
     if (voter === undefined || voter.vote === 0) continue;
-    const steps = keyStepsBetween(run.keyEvents(), restart, to).map((step) => run.frame(run.keyEvents().at(step)?.decision ?? step));
-    // A vote decides nothing in a term that another node has already left.
-    const refusals = steps
-      .filter((frame) => frame.nodes.every(({ term }) => term <= voter.term))
-      .flatMap((frame) => (nodeIn(frame) === voter.id ? frame.facts : []))
-      .filter((fact) => fact.type === 'VoteRejected');
-    const refusal = refusals.find(
-      ({ reason, term, voteType }) => reason === 'already-voted' && term === voter.term && voteType === 'MsgVote',
-    );
+    const refusal = refusalBy(range, voter, restart);
     if (refusal === undefined) continue;
     return {
       type: 'vote-remembered',
@@ -44,6 +37,17 @@ export function rememberedVote(range: Range): Candidate {
       covers: ['remembered'],
       isPoint: true,
     };
+  }
+  return undefined;
+}
+
+/** Returns the first refusal of a second vote after `restart`. A vote decides nothing once any node has left its term. */
+function refusalBy({ run, to }: Range, voter: NodeView, restart: FrameNumber): FactOf<'VoteRejected'> | undefined {
+  for (const step of keyStepsBetween(run.keyEvents(), restart, to)) {
+    const frame = run.frame(run.keyEvents().at(step)?.decision ?? step);
+    if (frame.nodes.some(({ term }) => term > voter.term)) return undefined;
+    const refusal = nodeIn(frame) === voter.id ? frame.facts.find((fact) => fact.type === 'VoteRejected') : undefined;
+    if (refusal?.reason === 'already-voted' && refusal.term === voter.term && refusal.voteType === 'MsgVote') return refusal;
   }
   return undefined;
 }
