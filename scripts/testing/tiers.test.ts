@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
 import { REASONS_TO_OMIT } from './omitted-in-ci.ts';
-import { SLOW_TESTS } from './slow-tests.mjs';
+import { SLOW_TESTS, slowFilesAfter, unlistedSlowFiles } from './slow-tests.mjs';
 import { repeatCommand } from './stages.mjs';
 
 const TESTS = ['src', 'scripts'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
@@ -39,6 +39,12 @@ test('the released formats are opened in the default tier', () => {
   const files = TESTS.filter((path) => path.startsWith('scripts/released/'));
   expect(files.filter((path) => SLOW_TESTS.includes(path))).toEqual([]);
   expect(files).not.toEqual([]);
+});
+
+test('a slow test of a released format is never moved out of the default tier', () => {
+  const files = ['scripts/released/a.test.ts', 'src/b.test.ts'].map((path) => ({ path, millis: 60_000, isWhole: true }));
+  expect(slowFilesAfter([], files, 100)).toEqual(['src/b.test.ts']);
+  expect(unlistedSlowFiles([], files, 100)).toEqual([files[1]]);
 });
 
 test('the tour and each guide have an end-to-end test', () => {
