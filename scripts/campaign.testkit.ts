@@ -26,7 +26,13 @@ const REGION_EVENTS = 5_000_000 * SHARE;
 /** Every situation at least so often. */
 const FLOOR = IS_WHOLE ? 10 : 1;
 /** Met in a few runs of a thousand, so a part of a campaign may miss them. Long campaigns of `npm run chaos` demand these too. */
-const RARE: readonly string[] = ['UnstableTruncated', 'StableEntryMismatched', 'CampaignBlocked', 'a start sets a snapshot file aside'];
+const RARE: readonly string[] = [
+  'UnstableTruncated',
+  'StableEntryMismatched',
+  'CampaignBlocked',
+  'a start sets a snapshot file aside',
+  'a removed leader is asked for a read',
+];
 
 /** `shard`: 0 or 1. */
 export function dailyCampaign(shard: number): void {

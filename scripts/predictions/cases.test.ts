@@ -170,18 +170,15 @@ describe('a why-not answer', () => {
     expect(ask(world).reason).toBe('parked');
   });
 
-  test.each([
-    [get, 'after-snapshot'],
-    [put, 'in-snapshot'],
-  ])('a node that catches up through a snapshot does not respond (%#)', (request, reason) => {
+  test('a node that catches up through a snapshot does not respond to a write', () => {
     const world = cluster({ snapshotEvery: 2, catchUpEntries: 0 }, drop(1, 2, 'MsgApp'), put(1), put(1));
     runFor(world, 40_000);
-    world.act(request(2));
+    world.act(put(2));
     runFor(world, 100_000);
     world.act({ type: 'snapshot', node: 1 });
     world.act({ type: 'filter', from: 1, to: 2, both: false, drop: [], hold: [] });
     until(world, ({ facts }) => facts.some(({ type }) => type === 'SnapshotInstalled'));
-    expect(ask(world).reason).toBe(reason);
+    expect(ask(world).reason).toBe('in-snapshot');
   });
 
   test('a write that is applied after the client has timed out is not blamed on a snapshot', () => {

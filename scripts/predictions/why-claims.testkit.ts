@@ -176,19 +176,14 @@ function servedVerdict(call: ClientCall, answer: Answer, future: Future): Verdic
     case 'not-applied': {
       const [index = view(future.now, node).applied + 1] = [...numbersOf('served.notApplied'), ...numbersOf('served.notExecuted')];
       const applied = future.first((frame) => view(frame, node).applied >= index);
-      const hasOtherWait = applied !== undefined && (installs(applied) || view(applied, node).flushDue > 0);
+      // A snapshot serves a read, but holds no result for a write.
+      const hasOtherWait = applied !== undefined && ((installs(applied) && call.op.type !== 'get') || view(applied, node).flushDue > 0);
       return hasOtherWait || numbersOf('served.onlyVoter').length > 0
         ? waitsFor((frame) => frame === applied)
         : future.first(produces) === applied;
     }
     case 'parked':
       return waitsFor(({ facts }) => facts.some(({ type }) => type === 'BecameLeader'));
-    case 'after-snapshot': {
-      const applies = future.first((frame) => view(frame, node).applied > view(future.now, node).applied && !installs(frame));
-      // Confirming another read also makes the node look at those that wait.
-      const served = future.first(produces);
-      return served === applies || (served !== undefined && served.facts.filter(({ type }) => type === 'ReadServed').length > 1);
-    }
     case 'not-learned':
       return waitsFor((frame) => view(frame, node).commit > view(future.now, node).commit);
     case 'not-stored':

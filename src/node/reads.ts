@@ -64,11 +64,10 @@ export class Reads {
   }
 
   /**
-   * Answers the confirmed reads whose index has been applied.
+   * Answers the confirmed reads whose index has been applied. Whatever advances the applied index must call it.
    *
-   * A sole voter confirms reads at once, but after a restart its commit index may be lower than one that it has already reported. Its
-   * reads, including forwarded ones, therefore wait until it has applied an entry of its own term, and then see everything that is applied.
-   * etcd's state machine survives a restart, whereas ours is rebuilt from the log.
+   * A sole voter's reads wait until it has applied an entry of its own term, and then report the applied index. The core alone would be
+   * safe, because it waits until that entry is committed. But stored runs depend on this timing and on that index.
    */
   serve(): void {
     if (this.isEarlyAlone()) return;
@@ -113,8 +112,8 @@ export class Reads {
   }
 
   /**
-   * Returns whether this node is a removed leader that stays (stepDownOnRemoval is off) while one voter remains. The core would confirm its
-   * reads without asking that voter, so it must take none.
+   * Returns whether this node is a removed leader that stays (stepDownOnRemoval is off) while one voter remains. It takes no reads,
+   * although the core could confirm them with that voter, because stored runs depend on the refusal.
    */
   private isStranger(): boolean {
     return this.isAlone() && this.#state.conf.voters[0] !== this.member.config.id;

@@ -1,7 +1,7 @@
 /** A chaos run has a safety phase with random faults, followed by a liveness phase. A seed gives the same run on every computer. */
 import { type BreakId, Random } from '#raft';
 import type { Scenario } from '#scenario';
-import type { ClusterSetup, Frame, FrameNumber, Violation } from '#sim';
+import type { ClusterSetup, Command, Frame, FrameNumber, Violation } from '#sim';
 import { History } from './calls.ts';
 import { DrivenRun, type TimedCommand } from './driven-run.ts';
 import { Driver } from './driver.ts';
@@ -40,6 +40,10 @@ export interface ChaosOptions {
   readonly strategy?: Strategy;
   readonly brokenRules?: readonly BreakId[];
   readonly membership?: ClusterSetup['membership'];
+  /** Replaces options that would be drawn. */
+  readonly cluster?: Partial<ClusterSetup>;
+  /** Returns a command to give instead of a random one, so that a campaign can aim at a rare situation. */
+  readonly aim?: (frame: Frame) => Command | undefined;
   /** Local reads are not linearizable, so with them only the monitors judge the run. */
   readonly workload?: Workload;
   /** The number of events in the safety phase. By default it is random, from 200 to 1,799. */
@@ -69,7 +73,7 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
   const drawn = drawSwarm(new Random(seed, STREAM.swarm), extraRandom, strategy, brokenRules);
   const swarm = {
     ...drawn,
-    cluster: { ...drawn.cluster, ...(membership && { membership }), ...(workload && RETRYING) },
+    cluster: { ...drawn.cluster, ...(membership && { membership }), ...(workload && RETRYING), ...options.cluster },
     workload,
     extraFaults: options.extraFaults ?? drawn.extraFaults,
   };
@@ -80,7 +84,7 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
     history.note(frame);
   });
   const faultRandom = new Random(seed, STREAM.faults);
-  safetyPhase(run, new Driver(swarm, faultRandom, new ExtraFaults(swarm, extraRandom)), faultRandom, events, options.goal);
+  safetyPhase(run, new Driver(swarm, faultRandom, new ExtraFaults(swarm, extraRandom)), faultRandom, events, options);
   const reached = options.goal?.(run.head) === true;
   const mustBeLinearizable = run.head.violations.length === 0 && !restsOnClocks(swarm.cluster) && workload !== 'local-reads';
   let failure = violationIn(run.head) ?? (mustBeLinearizable ? linearizabilityIn(history) : undefined);
@@ -100,9 +104,9 @@ export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
   };
 }
 
-function safetyPhase(run: DrivenRun, driver: Driver, random: Random, events: number, goal: ChaosOptions['goal']): void {
+function safetyPhase(run: DrivenRun, driver: Driver, random: Random, events: number, { goal, aim }: ChaosOptions): void {
   while (run.head.number < events) {
-    const command = driver.next(run);
+    const command = aim?.(run.head) ?? driver.next(run);
     if (command !== undefined) run.act(command);
     else if (!run.step()) run.act({ type: 'restart', node: 1 + random.below(run.head.nodes.length) });
     if (run.head.violations.length > 0 || goal?.(run.head) === true) return;

@@ -2,6 +2,7 @@
  * Probes count rare situations in chaos runs. A campaign that has never reached one of them has not tested it, even if all its runs pass.
  */
 import type { AnyFact } from '#node';
+import { membersOf } from '#raft';
 import { entryAt, type Flight, type Frame, type LinkView, type NodeView, nodeOf, TICK_PER_MILLE } from '#sim';
 
 /** The number of times that each probe was reached. A fact counts under the name of its type. */
@@ -23,6 +24,7 @@ const COMMANDS: Readonly<Record<string, Situations>> = {
     ['a crash while joint', isJoint],
   ],
   pause: [['a leader is paused', wasLeader]],
+  request: [['a removed leader is asked for a read', (before, _after, frame) => isRemovedLeader(before) && isRead(frame)]],
   'tick-period': [
     ['a leader’s clock is slow', (before, after) => before.state === 'StateLeader' && hasSlowClock(after)],
     ['a clock is set right', (before, after) => before.faults.tickPerMille !== after.faults.tickPerMille && hasCorrectClock(after)],
@@ -53,7 +55,9 @@ const EVENTS: Readonly<Record<string, Situations>> = {
 };
 
 /** The probes for facts, by the type of the fact. */
-const NOTICED: Readonly<Record<string, readonly (readonly [name: string, holds: (fact: AnyFact, after: NodeView) => boolean])[]>> = {
+const NOTICED: Readonly<
+  Record<string, readonly (readonly [name: string, holds: (fact: AnyFact, after: NodeView, frame: Frame) => boolean])[]>
+> = {
   Crashed: [
     ['a crash takes what was not flushed', (fact) => fact.type === 'Crashed' && fact.lostOps > 0],
     ['a crash leaves a part of it', (fact) => fact.type === 'Crashed' && fact.keptOps > 0],
@@ -63,7 +67,10 @@ const NOTICED: Readonly<Record<string, readonly (readonly [name: string, holds: 
     ['a start from a snapshot', (fact) => fact.type === 'Recovered' && fact.snapshot.index > 0],
     ['a start sets a snapshot file aside', (fact) => fact.type === 'Recovered' && fact.setAside.length > 0],
   ],
-  ReadServed: [['a machine with a slow clock serves a read', (_fact, after) => hasSlowClock(after)]],
+  ReadServed: [
+    ['a machine with a slow clock serves a read', (_fact, after) => hasSlowClock(after)],
+    ['a snapshot completes a read', (_fact, _after, { facts }) => facts.some(({ type }) => type === 'SnapshotInstalled')],
+  ],
   SnapshotTaken: [['a snapshot is taken while joint', (_fact, after) => isJoint(after)]],
 };
 
@@ -197,14 +204,14 @@ export class Probes {
     if (was === undefined || is === undefined) return;
     if (event.type !== 'command') this.#check(EVENTS[event.type], was, is, frame);
     else if (event.note === undefined) this.#check(COMMANDS[event.command.type], was, is, frame);
-    for (const fact of frame.facts) this.#notice(fact, is);
+    for (const fact of frame.facts) this.#notice(fact, is, frame);
     for (let i = frame.flights.length - 1; frame.flights[i]?.sentIn === frame.number; i--) this.#follow(frame.flights[i] as Flight, frame);
     if (was !== is) this.#compare(was, is, frame);
   }
 
-  #notice(fact: AnyFact, after: NodeView): void {
+  #notice(fact: AnyFact, after: NodeView, frame: Frame): void {
     const noticed = NOTICED[fact.type];
-    if (noticed !== undefined) for (const [name, holds] of noticed) if (holds(fact, after)) this.#count(name);
+    if (noticed !== undefined) for (const [name, holds] of noticed) if (holds(fact, after, frame)) this.#count(name);
   }
 
   #follow(flight: Flight, frame: Frame): void {
@@ -250,6 +257,14 @@ function holdsType({ from, to, holds }: LinkView, message: Flight['message']): b
 
 function leads({ health, state }: NodeView): boolean {
   return health === 'up' && state === 'StateLeader';
+}
+
+function isRemovedLeader(node: NodeView): boolean {
+  return leads(node) && !membersOf(node.conf).includes(node.id);
+}
+
+function isRead({ event }: Frame): boolean {
+  return event.type === 'command' && event.command.type === 'request' && event.command.op.type === 'get';
 }
 
 function becomesLeader(before: NodeView, after: NodeView): boolean {

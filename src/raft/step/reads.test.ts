@@ -110,6 +110,27 @@ describe('a lone voter', () => {
     expect(contexts(node)).toEqual(['own@1']);
   });
 
+  test('answers no read before it has committed in its term, because its stored commit index may be behind', () => {
+    const node = new TestNode(1, { voters: [1], terms: [1, 1], hardState: { commit: 1 } });
+    node.raw.campaign();
+    const ready = node.raw.ready();
+    node.storage.setHardState(ready.hardState);
+    node.raw.advance();
+    expect(node.raw.state).toBe('StateLeader');
+    node.raw.readIndex(bytes('r'));
+    node.settle();
+    expect(contexts(node)).toEqual(['r@3']);
+  });
+
+  test('must confirm the reads of a leader that has removed itself', () => {
+    const node = leader({ voters: [1, 2] });
+    node.raw.applyConfChange({ transition: 'ConfChangeTransitionAuto', changes: [{ type: 'ConfChangeRemoveNode', nodeId: 1 }] });
+    const context = ask(node, 'r');
+    expect([node.raw.state, contexts(node)]).toEqual(['StateLeader', []]);
+    node.hear('MsgHeartbeatResp', { from: 2, context });
+    expect(contexts(node)).toEqual(['r@1']);
+  });
+
   test('that is only the incoming half of a joint configuration is not alone', () => {
     const node = new TestNode(1, { voters: [1], votersOutgoing: [1, 2] }).lead();
     node.hear('MsgVoteResp', { from: 2 });

@@ -97,3 +97,16 @@ test('asynchronous storage writes come to the same state', () => {
 
   expect(c.frame.nodes.every((node) => node.pairs.size === 3)).toBe(true);
 });
+
+test.each([{}, { asyncStorageWrites: true }])('a snapshot that brings a follower up to date serves its waiting read: %j', (options) => {
+  const slowSnapshots = { catchUpEntries: 0, bandwidth: 100_000, snapshotBytes: 40_000 };
+  const c = cluster({ ...slowSnapshots, ...options, voters: 3, firstTimeouts: [155, 295, 295], seed: 1 })
+    .until(hasLeader)
+    .until(allAgree);
+  c.act({ type: 'crash', node: 3 }).put(1, 'a', '1');
+  c.pass(200_000).act({ type: 'snapshot', node: 1 }).act({ type: 'restart', node: 3 }).pass(150_000);
+  const read = c.ask(3, { type: 'get', key: 'a' });
+  c.until(() => c.node(3).reads?.[0]?.waitsFor === 'apply', 'the read is confirmed');
+  c.until(({ facts }) => facts.some(({ type }) => type === 'SnapshotInstalled'), 'the snapshot is installed');
+  expect(c.result(read)).toMatchObject({ ok: true, value: '1' });
+});

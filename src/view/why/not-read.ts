@@ -6,7 +6,7 @@ import { decides, halvesOf, nodeOf } from '#sim';
 import { isVoter } from '../network/reach.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Check, CheckGroup, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, framesSince, termAt, upCheck, writeTimeLeft } from './not-checks.ts';
+import { answerOf, check, termAt, upCheck, writeTimeLeft } from './not-checks.ts';
 import { whyNotWords } from './not-words.ts';
 import type { Confirmation } from './read-confirmation.ts';
 import { confirmationOf, isOnlyVoter, isSameLeadership } from './read-confirmation.ts';
@@ -79,7 +79,7 @@ function leaderCheckGroups(read: Read, reached: Frame): readonly CheckGroup[] {
   const words = whyNotWords(context.text);
   const id = handlerIn(reached);
   const [then, now] = [nodeOf(reached.nodes, id) as NodeView, nodeOf(context.frame.nodes, id) as NodeView];
-  const confirmation = confirmationOf(reached, id === call.node, context);
+  const confirmation = confirmationOf(reached, context);
   const steps = [committedCheck(now, confirmation, context), confirmedCheck(now, confirmation, context)];
   const title = words.groupTitles.leader(id);
   // A confirmed read stays valid, whoever is leader later.
@@ -109,8 +109,7 @@ function committedCheck(now: NodeView, { started, index }: Confirmation, { text 
       more,
     );
   }
-  const isOwn = termAt(then, index, then.term) === then.term;
-  return check(true, '', served.committed, isOwn ? served.committedDetail(index, then.term) : served.onlyVoter(then.term), more);
+  return check(true, '', served.committed, served.committedDetail(index, then.term), more);
 }
 
 function confirmedCheck(leader: NodeView, { acknowledged, confirmed, needsHeartbeats }: Confirmation, { text }: WhyNotContext): Check {
@@ -127,13 +126,13 @@ function replyChecks(read: Read, confirmed: Frame, index: Index): readonly Check
   const { call, asked, context } = read;
   const { served } = whyNotWords(context.text);
   const { node: id } = call;
-  if (handlerIn(confirmed) === id) return serveChecks(id, index, confirmed, context);
+  if (handlerIn(confirmed) === id) return serveChecks(id, index, context);
   const isReply = (message: Message): boolean => isOfRead(message, 'MsgReadIndexResp', call.call) && message.to === id;
   const arrivals = deliveriesOf(context, isReply, asked.number);
   const used = arrivals.find((each) => isUsed(each, id));
   if (used?.event.type === 'deliver') {
     const arrived = check(true, '', served.answered(id), served.answeredAt(used.number), { frame: used.number });
-    return [arrived, ...serveChecks(id, used.event.flight.message.index, used, context)];
+    return [arrived, ...serveChecks(id, used.event.flight.message.index, context)];
   }
   const missing = missingMessage(context, confirmed, id, isReply);
   const ignored = missing.reason === 'on-its-way' || missing.reason === 'disk' ? undefined : arrivals.at(-1);
@@ -149,17 +148,8 @@ function isUsed({ event, facts, nodes }: Frame, id: NodeId): boolean {
   return state === 'StateFollower' && isMember && !facts.some((fact) => fact.type === 'LowerTermIgnored');
 }
 
-/** A node looks at its confirmed reads when it applies entries, but not when it installs a snapshot. */
-function caughtUpBySnapshot(id: NodeId, index: Index, received: Frame, context: WhyNotContext): boolean {
-  const frames = [...framesSince(context, received.number + 1)].filter((each) => handlerIn(each) === id);
-  const has = ({ facts }: Frame, type: string): boolean => facts.some((fact) => fact.type === type);
-  const caughtUp = frames.find(({ nodes }) => (nodeOf(nodes, id)?.applied ?? 0) >= index);
-  if (caughtUp === undefined || !has(caughtUp, 'SnapshotInstalled')) return false;
-  return context.setup.asyncStorageWrites || frames.some((each) => each.number < caughtUp.number && has(each, 'LogRestored'));
-}
-
 /** The node has the read index. It serves the read once it has applied that far and has finished the Ready that carries the index. */
-function serveChecks(id: NodeId, index: Index, received: Frame, context: WhyNotContext): readonly Check[] {
+function serveChecks(id: NodeId, index: Index, context: WhyNotContext): readonly Check[] {
   const { frame, text } = context;
   const { served } = whyNotWords(text);
   const node = nodeOf(frame.nodes, id) as NodeView;
@@ -167,8 +157,6 @@ function serveChecks(id: NodeId, index: Index, received: Frame, context: WhyNotC
   if (applied < index) return [check(false, 'not-applied', served.applied(id), served.notApplied(index, applied))];
   if (isOnlyVoter(node) && termAt(node, applied, 0) !== term)
     return [check(false, 'not-applied', served.applied(id), served.onlyVoter(term))];
-  if (caughtUpBySnapshot(id, index, received, context))
-    return [check(false, 'after-snapshot', served.applied(id), served.afterSnapshot(id))];
   return [
     check(true, '', served.applied(id), served.appliedDetail(index, applied)),
     check(

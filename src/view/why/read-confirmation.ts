@@ -24,7 +24,7 @@ export function isOnlyVoter({ state, conf }: NodeView): boolean {
 }
 
 /** `reached`: the frame in which the leader received the request. */
-export function confirmationOf(reached: Frame, isLocal: boolean, context: WhyNotContext): Confirmation {
+export function confirmationOf(reached: Frame, context: WhyNotContext): Confirmation {
   const id = handlerIn(reached);
   const then = nodeOf(reached.nodes, id) as NodeView;
   const acknowledged = new Set<NodeId>([id]);
@@ -40,7 +40,7 @@ export function confirmationOf(reached: Frame, isLocal: boolean, context: WhyNot
     if (leader.health !== 'up' || (started !== undefined && !isSameLeadership(nodeOf(started.nodes, id) as NodeView, leader))) break;
     if (leader.state !== 'StateLeader') continue;
     if (frame !== reached && receivesRead(frame)) laterReads += 1;
-    if (started === undefined && (hasCommittedInTerm(leader) || (isLocal && isOnlyVoter(then)))) [started, index] = [frame, leader.commit];
+    if (started === undefined && hasCommittedInTerm(leader)) [started, index] = [frame, leader.commit];
     if (started === undefined) continue;
     if (!needsHeartbeats) return { started, index, acknowledged, confirmed: frame, needsHeartbeats };
     const { event } = frame;

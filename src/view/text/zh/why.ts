@@ -155,7 +155,6 @@ const SERVED: Not['served'] = {
   tooLate: (id, frame) => `节点 ${id} 在第 ${frame} 步才得到结果，此时客户端已超时。`,
   earlierAttempts: '该请求之前的某次尝试仍可能成功。',
   parked: (id) => `节点 ${id} 在提交本任期的条目之前已退位。它会保留该读请求，直到再次当选。`,
-  afterSnapshot: (id) => `节点 ${id} 通过安装快照追上了读索引；它在应用下一个条目时才处理等待中的读请求。`,
   notLeader: '它当时不是领导者。',
   throughLog: '请求的日志条目提交并应用后，节点才会响应。',
   removedLeader: '它仍是领导者，但已不是集群成员。',
