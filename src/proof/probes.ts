@@ -2,7 +2,6 @@
  * Probes count rare situations in chaos runs. A campaign that has never reached one of them has not tested it, even if all its runs pass.
  */
 import type { AnyFact } from '#node';
-import { membersOf } from '#raft';
 import { entryAt, type Flight, type Frame, type LinkView, type NodeView, nodeOf, TICK_PER_MILLE } from '#sim';
 
 /** The number of times that each probe was reached. A fact counts under the name of its type. */
@@ -260,7 +259,7 @@ function leads({ health, state }: NodeView): boolean {
 }
 
 function isRemovedLeader(node: NodeView): boolean {
-  return leads(node) && !membersOf(node.conf).includes(node.id);
+  return leads(node) && ![...node.conf.voters, ...node.conf.votersOutgoing].includes(node.id);
 }
 
 function isRead({ event }: Frame): boolean {
