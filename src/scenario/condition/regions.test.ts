@@ -80,3 +80,69 @@ describe('client requests', () => {
     expect(verdicts(`${stuck}; region 1; ${checks}; region 2; ${checks}`)).toEqual([true, true, false, false]);
   });
 });
+
+describe('a condition follows its subject', () => {
+  const outcome = (steps, options = '') => {
+    const text = `scenario: s\ncluster:\n  voters: 3\n  regions: a on 1 2 3\n${options}steps:\n  when established: wait 100ms\n  ${steps.split('; ').join('\n  ')}\n`;
+    const { expectations, trouble } = runScenarioFile(readScenarioFile(text).file);
+    return [...expectations.map(({ ok, actual }) => ok || actual.en.replace(/^At \S+, /, '')), ...(trouble ? [trouble.code] : [])];
+  };
+
+  test.each(['wait', 'region 1'])('a redirect is no answer and no second request, after “%s”', (step) => {
+    const checks = 'expect pendingCalls == 1; when answered: expect value x = 1 on leader; expect answered 2 within 1s';
+    expect(outcome(`${step}; put x = 1 at follower; ${checks}`)).toEqual([true, true, expect.stringContaining('no such request')]);
+  });
+
+  test('a request is followed into a new region, even when the frame no longer holds its calls', () => {
+    const split = 'put b = 1 at leader; wait 100ms; split h at leader; wait 1s; put k = 1 at leader';
+    const many = Array.from({ length: 70 }, () => 'after 10ms: put k = 2 at follower').join('; ');
+    const checks = 'expect answered within 1s; expect answered 72; expect answered 73';
+    expect(outcome(`${split}; region 1; when answered 2: expect pendingCalls == 0`)).toEqual([true]);
+    expect(outcome(`${split}; ${many}; ${checks}`)).toEqual([true, true, 'no such request has been sent.']);
+  });
+
+  test('a client that gives up between attempts has no answer, and no pending request', () => {
+    const lost = 'let f = follower; isolate f; wait 1s; put x = 1 at f; isolate leader; crash leader';
+    const checks = 'expect pendingCalls == 1 for 90ms; wait 1s; expect pendingCalls == 0; expect answered';
+    expect(outcome(`${lost}; ${checks}`, '  callTimeout: 100ms\n')).toEqual([
+      true,
+      true,
+      expect.stringMatching(/^request 1 at node . has no response/),
+    ]);
+  });
+
+  test('a value is found after a split, and never seems to vanish during it', () => {
+    expect(outcome('split h at leader; put k = 1 at leader; expect value k = 1 on all within 5s', '  clientRetries: 5\n')).toEqual([true]);
+    const written = 'let f = follower; put k = 1 at leader; wait 100ms; split h at leader';
+    expect(outcome(`${written}; expect value k = 1 on f for 1s`)).toEqual([true]);
+    expect(outcome(`let old = leader; ${written}; expect value k = 1 on old for 1s`)).toEqual([true]);
+  });
+
+  test('“all” includes a member that has not applied the split', () => {
+    const behind = 'let f = follower; isolate f; put k = 1 at leader; split h at leader';
+    expect(outcome(`${behind}; expect value k = 1 on all within 100ms`)).toEqual([
+      expect.stringMatching(/^in region 2, .*k has no value on node/),
+    ]);
+  });
+
+  test('a key that must stay absent is watched in its new region', () => {
+    const steps = 'split h at leader; put k = 1 at leader; expect value k = nothing on all for 3s';
+    expect(outcome(steps, '  clientRetries: 5\n')).toEqual([expect.stringContaining('k is 1')]);
+  });
+
+  test('a missing region meets no condition, but a wait may begin before its split', () => {
+    const missing = 'region 2 does not exist.';
+    const checks = 'expect value z = nothing on 1 for 1s; expect no leader; expect leader == 0; expect safe; expect violations == 0';
+    expect(outcome(`region 2; ${checks}`)).toEqual([missing, missing, missing, true, true]);
+    expect(outcome('split h at leader; region 2; expect established within 1s')).toEqual([true]);
+  });
+
+  test('a failure names the region of each part that has one', () => {
+    const [short, expression] = run('region 2; expect term 9; expect term == 9 and violations == 0').expectations.map(
+      ({ actual }) => actual,
+    );
+    expect(short.en).toContain('in region 2, the term is');
+    expect(short.zh).toContain('在 Region 2 中');
+    expect(expression.en).toMatch(/in region 2, term is \d; violations is 0/);
+  });
+});

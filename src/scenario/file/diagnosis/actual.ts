@@ -14,7 +14,7 @@ import {
 } from '#sim';
 import { establishedLeader } from '../../condition/leaders.ts';
 import { allViolations } from '../../condition/regions.ts';
-import type { Claim, Observation, Subject } from '../expect.ts';
+import { type Claim, isRegional, lacksRegion, type Observation, type Subject } from '../expect.ts';
 import { writeNode, writeTime } from '../line.ts';
 import type { Bilingual } from '../problem.ts';
 import { writeText } from '../write.ts';
@@ -38,14 +38,22 @@ export function shortened(items: readonly string[]): readonly string[] {
 }
 
 export function describeActual(claim: Claim, state: RunState): Bilingual {
+  if (lacksRegion(claim, state)) return inBothLanguages((words) => words.at(writeTime(state.now), words.noRegion(state.region)));
   const aboutLogs = claim.explain?.(state.frame, state.who, state.cluster);
   if (aboutLogs !== undefined) return aboutLogs;
   const node = claim.subject?.node;
   return inBothLanguages((words) => {
     const named = node === undefined || node.type === 'id' ? [] : [words.named(writeNode(node), state.who(node))];
     const clauses = new Set([...clausesOf(claim, state, words), ...named]);
-    return words.at(writeTime(state.now), words.clauses([...clauses]) || words.isFalse);
+    const found = words.clauses([...clauses]) || words.isFalse;
+    const { keyword = 'expression' } = claim.subject ?? {};
+    return words.at(writeTime(state.now), keyword === 'expression' ? found : withRegion(found, keyword, state, words));
   });
+}
+
+/** Names the region in which `word` was looked up, if the cluster has regions. */
+function withRegion(found: string, word: string, state: RunState, words: DiagnosisWords): string {
+  return state.frame.regions !== undefined && isRegional(word, state) ? words.inRegion(state.region, found) : found;
 }
 
 function clausesOf(claim: Claim, state: RunState, words: DiagnosisWords): readonly string[] {
@@ -83,7 +91,9 @@ function clausesOf(claim: Claim, state: RunState, words: DiagnosisWords): readon
       return [words.printed(latestOutput(frames))];
     default: {
       const valueOfName = (name: string): number => who({ type: 'name', name, asNumber: true });
-      return operands.map(({ text, value }) => words.operand(text, JSON.stringify(value(frame, valueOfName))));
+      return operands.map(({ text, value }) =>
+        withRegion(words.operand(text, JSON.stringify(value(frame, valueOfName))), text, state, words),
+      );
     }
   }
 }

@@ -23,6 +23,8 @@ const FOLLOWER_PREFIX = '凡是以“follower”开头的词都表示第一个�
 export const DIAGNOSIS_ZH: DiagnosisWords = {
   clauses: (clauses) => clauses.join('；'),
   at: (time, found) => `在 ${time} 时，${found}。`,
+  inRegion: (region, found) => `在 Region ${region} 中，${found}`,
+  noRegion: (region) => `Region ${region} 不存在`,
   value: (key, value, ids) => `在${nodes(ids)} 上，${key} ${value === undefined ? '没有值' : `为 ${value}`}`,
   down: (ids) => `${nodes(ids)} 已宕机`,
   notStarted: (ids) => `${nodes(ids)} 未启动`,
