@@ -308,7 +308,8 @@ test('a score whose student is not certain waits for the lecturer’s confirmati
   const list = 'Id,Name\ns1234,Ada Byron\ns1235,Bo Chen\n';
   await letAllFall(page, { 'a.json': golden('assignment-v1.json'), 'r.json': result, 'list.csv': list });
   const student = page.getByRole('combobox', { name: 'Student for Bo T. Chen (s1234)' });
-  await expect(region(page, 'Whose results are these?')).toContainText('Only the id fits.', { timeout: 60_000 });
+  await expect(region(page, 'Whose results are these?')).toContainText('resembles that of Bo Chen (s1235).', { timeout: 60_000 });
+  await expect(student).toHaveValue('');
   await expect(button(page, 'Download with scores')).toBeHidden();
   await student.focus();
   await student.selectOption({ label: 'Bo Chen (s1235)' });

@@ -101,6 +101,8 @@ test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab
   await page.reload();
   await expect(passed).toBeVisible();
   await expect(button(page, 'Election passed')).toBeVisible();
+  await cluster.settled();
+  await expect(verdict(page)).toBeHidden();
   await write(page, VOTES_TWICE);
   await expect(passed).toBeHidden();
   await expect(button(page, 'Election not checked')).toBeVisible();

@@ -29,6 +29,16 @@ function versionsIn(name) {
   return { stored: versionFor(choices.gradedWith), otherwise: versionFor(undefined) };
 }
 
+/** Returns the filled rows with the stored decisions, and without them. */
+async function rowsIn(name) {
+  const { kept, received, choices } = openGrading(name);
+  const sheet = await sheetOf(kept);
+  const entries = await Promise.all(received.map((each) => entryOf(sheet, each)));
+  const rowsFor = (decisions) =>
+    [...outcomeOf(sheet, received, entries, decisions).book.listed].map(([{ id }, { name, score }]) => `${id} ${name} ${score}`).sort();
+  return { stored: rowsFor(choices), otherwise: rowsFor({}) };
+}
+
 testFormats([
   {
     format: 'stored grading, version 2, with the assignment in Teach that the teacher chose',
@@ -48,14 +58,12 @@ testFormats([
   },
   {
     format: 'stored grading, version 2, with a row for each of two students who typed one id',
-    async open() {
-      const { kept, received, choices } = openGrading('grading-named-decisions-3.0.0.json');
-      const sheet = await sheetOf(kept);
-      const entries = await Promise.all(received.map((each) => entryOf(sheet, each)));
-      const rowsFor = (decisions) =>
-        [...outcomeOf(sheet, received, entries, decisions).book.listed].map(([{ id }, { name, score }]) => `${id} ${name} ${score}`).sort();
-      return { stored: rowsFor(choices), otherwise: rowsFor({}) };
-    },
+    open: () => rowsIn('grading-named-decisions-3.0.0.json'),
     means: { stored: ['1001 Ann Lee 2', '1002 Sunny 1', '1003 小明 0'], otherwise: ['1001 Ann Lee 2'] },
+  },
+  {
+    format: 'stored grading, version 2, with a row for each of two files that have one id and name',
+    open: () => rowsIn('grading-confirmed-files.json'),
+    means: { stored: ['1001 Ann Lee 2', '1002 Sunny 1', '1003 Sunny 0'], otherwise: ['1001 Ann Lee 2'] },
   },
 ]);

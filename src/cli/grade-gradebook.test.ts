@@ -8,6 +8,7 @@ import { flotilla, folderWith } from './cli.testkit.ts';
 const change = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?tab=own-raft' };
 const ASSIGNMENT = { ...SAMPLE, items: [change, change, change] };
 const sheet = await sheetOf(ASSIGNMENT);
+const assignment = sheet.fingerprint;
 
 function resultOf(student, score, name = '=1+1') {
   const answers = Object.fromEntries([1, 2, 3].map((item) => [`${item}.1`, item <= score ? 'unsafe' : 'harmless']));
@@ -29,12 +30,12 @@ async function fill(list, results, ...options) {
 
 const confirming = (text) => ['--confirm', join(folderWith({ 'confirm.csv': text }), 'confirm.csv')];
 
-const printedPairs = (out) => /^student,name,row\n.*?\n$/ms.exec(out)?.[0];
+const printedPairs = (out) => /^student,name,row,assignment\n.*?\n$/ms.exec(out)?.[0];
 
-/** Confirms the likely rows as they are printed. */
+/** Confirms the owners of the typed ids. */
 async function fillConfirmed(list, results, ...options) {
-  const pairs = printedPairs((await fill(list, results, ...options)).out);
-  return fill(list, results, ...options, ...confirming(pairs));
+  const lines = Object.entries(results).map(([file, [student, , name = '']]) => `${student},${name},${student},${assignment},/${file}`);
+  return fill(list, results, ...options, ...confirming(['student,name,row,assignment,file', ...lines].join('\n')));
 }
 
 const CANVAS = [
@@ -83,17 +84,17 @@ const scoresIn = ({ written }) =>
 test('held pairs are printed as CSV and as JSON, and fill no cell', async () => {
   const outcome = await fill(CHINESE, PINYIN);
   expect([outcome.code, scoresIn(outcome)]).toEqual([0, ['3', '', '']]);
-  expect(printedPairs(outcome.out)).toBe(`student,name,row\n'0102,"Chen, Bo",'0102\n9999,'=1+1,\n`);
-  expect(outcome.out).toContain('until you confirm 王芳 (0102). Only the id fits.');
+  expect(printedPairs(outcome.out)).toBe(`student,name,row,assignment\n'0102,"Chen, Bo",,${assignment}\n9999,'=1+1,,${assignment}\n`);
+  expect(outcome.out).toContain('The id fits 王芳 (0102). The name resembles that of 陈波 (0103).');
   expect(outcome.out).toContain('2 cells get no score, and 2 results still need your confirmation.');
   expect(JSON.parse((await fill(CHINESE, PINYIN, '--json')).out).held).toEqual([
-    { student: '0102', name: 'Chen, Bo', row: '0102' },
-    { student: '9999', name: '=1+1', row: '' },
+    { student: '0102', name: 'Chen, Bo', row: '', assignment },
+    { student: '9999', name: '=1+1', row: '', assignment },
   ]);
 });
 
 test('--confirm fills the confirmed rows, and skips the pairs of other assignments', async () => {
-  const pairs = `student,name,row\n'0102,"Chen, Bo",0103\n9999,'=1+1,\n0104,Zhao Min,0104\n`;
+  const pairs = `student,name,row,assignment\n'0102,"Chen, Bo",0103,${assignment}\n9999,'=1+1,\n0104,Zhao Min,0104\n`;
   expect(scoresIn(await fill(CHINESE, PINYIN, ...confirming(pairs)))).toEqual(['3', '', '2']);
 });
 
@@ -121,7 +122,7 @@ test('a translated Moodle worksheet is matched by participant, and scaled to its
 
 test('a row of Moodle is not confirmed by its participant number, which the next assignment changes', async () => {
   const { out } = await fill(moodle(['', '']), { 'mail.json': ['s1', 3, 'Ada'] });
-  expect(printedPairs(out)).toBe('student,name,row\ns1,Ada,ada@example.org\n');
+  expect(printedPairs(out)).toBe(`student,name,row,assignment\ns1,Ada,ada@example.org,${assignment}\n`);
 });
 
 test("a result in a worksheet's online text belongs to its row", async () => {
@@ -158,6 +159,10 @@ test.each([
   ['Name,Id\n"Ada,007\n', [], 'Row 2 has a quotation mark'],
   ['Name,Id,Week 3\nAda,007,1\n', [], 'already has the column “Week 3”'],
   ['Name,Id\nAda,007\n', ['--column', 'Id'], 'identifies students'],
+  ['Name,Id\nAda,007\n', ['--column', 'Name'], 'identifies students'],
+  ['Naam,Id\nAda,007\n', ['--column', 'Naam'], 'identifies students'],
+  ['Id,Name,Email\n007,Ada,\n', ['--column', 'Email'], 'identifies students'],
+  ['Id,Name,Courriel\n007,Ada,ada@example.org\n', ['--column', 'Courriel'], 'identifies students'],
   ['Name,Id\nAda,007\n', ['--column', 'Quiz'], 'no column “Quiz”'],
   ['Name,Id\nAda,007\n', ['--drop', '4.1'], 'the questions are 1.1, 2.1, 3.1'],
   ['Name,Id\nAda,007\n', ['--prefer', 'r'], 'no conflicting result'],

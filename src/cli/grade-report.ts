@@ -11,10 +11,12 @@ import {
   shownName,
   taskTitle,
 } from '#features/homework/view/index.ts';
-import { heldCsv, heldPairs } from './grade-confirm.ts';
+import { heldCsv, heldPairs, type UnusedLine } from './grade-confirm.ts';
 
 export interface Grading {
   readonly book: Gradebook;
+  /** Present with `--confirm`. */
+  readonly unusedLines?: readonly UnusedLine[] | undefined;
   /** The class list with its scores. */
   readonly returned?: FilledList & { readonly list: ClassList };
 }
@@ -24,7 +26,7 @@ const BAR_WIDTH = 20;
 const CONFIRM = 'To confirm: save these lines in a file, check or fill in each row, and pass the file to --confirm';
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '-' } as const;
 
-export function summaryOf({ book, returned }: Grading, base: string): object {
+export function summaryOf({ book, returned, unusedLines }: Grading, base: string): object {
   const { assignment, tasks } = book.sheet;
   const kept = new Set(returned?.differences.flatMap(({ isReplaced, result }) => (isReplaced ? [] : result)));
   return {
@@ -57,6 +59,7 @@ export function summaryOf({ book, returned }: Grading, base: string): object {
     })),
     ...(returned && {
       held: heldPairs(book, returned.list),
+      unusedLines,
       gradebook: {
         system: returned.list.system,
         column: returned.column,
@@ -84,7 +87,7 @@ function optionHints({ differences, warnings }: FilledList): readonly string[] {
 }
 
 /** Everything but the scores. */
-export function remarksOf({ book, returned }: Grading): readonly string[] {
+export function remarksOf({ book, returned, unusedLines = [] }: Grading): readonly string[] {
   const { grade, notes, classList } = WORDS;
   const noteLine = (note: Note): string =>
     `  ${notes.who(shownName(WORDS, book, note.result), book.idOf(note.result))}: ${noteText(WORDS, note)}`;
@@ -101,6 +104,10 @@ export function remarksOf({ book, returned }: Grading): readonly string[] {
     ...part(
       classList.missing,
       book.missing.map(({ id, name, reason }) => `  ${notes.who(name, id)}: ${classList[reason]}`),
+    ),
+    ...part(
+      'Lines of --confirm that were not used',
+      unusedLines.map(({ line, reason }) => `  Line ${line}, ${reason}`),
     ),
     ...part(CONFIRM, returned && book.held.length > 0 ? heldCsv(heldPairs(book, returned.list)) : []),
     ...book.assignmentFiles.map(grade.assignmentFile),

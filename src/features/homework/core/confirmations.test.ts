@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { grade, listOf, PATHS } from './class.testkit.ts';
+import { grade } from './class.testkit.ts';
+import { listOf, PATHS } from './lists.testkit.ts';
 
 const PEOPLE = [
   ['Ann', 'Lee'],
@@ -22,11 +23,11 @@ test('results merge once they have the same row', () => {
 });
 
 test('a result is listed under the id of its confirmed row, not under the classmate’s id that was typed', () => {
-  const correctedIds = (confirmed) => {
+  const idOf = (confirmed) => {
     const { book } = grade(LIST, [ANN, SUNNY], { confirmed });
-    return book.results.flatMap((result) => book.correctedIdOf(result) ?? []);
+    return book.idOf(book.results[1]);
   };
-  expect([[], [confirmSunny('1002')], [confirmSunny('1003')]].map(correctedIds)).toEqual([[], [], ['1003']]);
+  expect([[], [confirmSunny('1002')], [confirmSunny('1003')]].map(idOf)).toEqual(['1002', '1002', '1003']);
 });
 
 test('a score that goes to nobody is neither held nor filled in', () => {
@@ -43,11 +44,11 @@ test('a confirmation does not pass to another name or another submitter', () => 
 });
 
 test('a confirmed pair applies to a later assignment, where the teacher can still change it', () => {
-  const remembered = [confirmSunny('1003')];
+  const remembered = [confirmSunny('1002')];
   const files = [['week-4.json', '1002', 'sunny']];
   const { rows, confirm } = grade(LIST, files, { remembered });
-  expect(rows).toEqual({ 1003: 'week-4.json' });
-  expect(grade(LIST, files, { remembered, confirmed: [confirm('week-4.json', '1002')] }).rows).toEqual({ 1002: 'week-4.json' });
+  expect(rows).toEqual({ 1002: 'week-4.json' });
+  expect(grade(LIST, files, { remembered, confirmed: [confirm('week-4.json', '1003')] }).rows).toEqual({ 1003: 'week-4.json' });
 });
 
 test('a remembered student is found again when Moodle numbers the participants anew, and in another kind of list', () => {
@@ -65,6 +66,10 @@ const NAMESAKES = 'Name\nAnn Lee\nCy Diaz\nCy Diaz';
 test.each([
   ['another student has the id now', LIST.replace('Cy Diaz', 'Di Roe'), SUNNY, () => [confirmSunny('1002')]],
   ['two gradings disagree', LIST, SUNNY, () => [confirmSunny('1002'), confirmSunny('1003')]],
+  ['the id is a classmate’s', LIST, SUNNY, () => [confirmSunny('1003')]],
+  ['the row has another result', LIST, ['r.json', '9999', 'Sunny'], () => [{ ...confirmSunny('1001'), student: '9999' }]],
+  ['an absent classmate has that name', LIST.replace('Bo Chen', 'Sunny Chen'), SUNNY, () => [confirmSunny('1002')]],
+  ['an absent classmate has that nickname', LIST, SUNNY, () => [confirmSunny('1002'), { ...confirmSunny('1003'), student: '1003' }]],
   ['the score went to nobody', LIST, SUNNY, () => [confirmSunny(null)]],
   ['the pair has no name', LIST, ['r.json', '1002', ''], () => [{ ...confirmSunny('1002'), name: '' }]],
   ['the course system names a classmate', LIST, [PATHS.brightspace(PEOPLE[2], 'r.json'), '1002', 'Sunny'], () => [confirmSunny('1002')]],
@@ -103,6 +108,11 @@ test.each([
   ['a row that another result has', [SUNNY], { 'typed 1002 "Sunny"': '1001' }, {}],
 ])('a choice of an earlier release keeps its meaning: %s', (_what, files, assigned, rows) => {
   expect(grade(LIST, [ANN, ...files], { assigned }).rows).toEqual({ 1001: 'ann.json', ...rows });
+});
+
+test('a later file with a confirmed pair counts unasked only if no classmate could be its author', () => {
+  const heldAfter = (id) => grade(LIST, [SUNNY, ['late.json', '1002', 'Sunny']], { confirmed: [confirmSunny(id)] }).held;
+  expect([heldAfter('1002'), heldAfter('1003')]).toEqual([{}, { 'late.json': 'disagrees' }]);
 });
 
 test('a choice of an earlier release for a mailed file is found under Canvas’s id', () => {

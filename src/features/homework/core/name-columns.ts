@@ -21,6 +21,18 @@ const NAME_COLUMNS = 4;
 export const nameColumnsOf = (header: Row = []): readonly number[] =>
   header.flatMap(({ text }, column) => (NAME_HEADING.test(text) ? column : []));
 
+const PERSONAL_HEADING = /^(?:e-?mail(?: address)?|user ?name|login|(?:student|net) ?id|学号|(?:电子)?邮箱)$/i;
+
+/** True if the heading or the cells of a column show that it holds names, email addresses or other ids. */
+export function describesStudents({ header, students }: ClassList, column: number): boolean {
+  const heading = textAt(header, column);
+  if (NAME_HEADING.test(heading) || PERSONAL_HEADING.test(heading)) return true;
+  const personal = students.filter(
+    ({ row, name }) => /^\S+@\S+$/.test(textAt(row, column)) || (name !== '' && textAt(row, column) === name),
+  );
+  return 2 * personal.length > students.length;
+}
+
 export const nameAt = (row: Row, columns: readonly number[]): string =>
   columns
     .map((column) => textAt(row, column))

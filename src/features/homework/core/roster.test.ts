@@ -1,7 +1,8 @@
 import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
-import { fullName, grade, LIST_KINDS, listOf, PATHS } from './class.testkit.ts';
+import { grade } from './class.testkit.ts';
 import { readClassList } from './class-list.ts';
+import { fullName, LIST_KINDS, listOf, PATHS } from './lists.testkit.ts';
 
 const PEOPLE = [
   ['Ann', 'Lee', 'lee'],
@@ -15,19 +16,19 @@ const PLAIN = listOf('plain', PEOPLE);
 const NAMESAKES = 'ID,Name\n1001,Ann Lee\n1002,Ann Lee\n1003,Bo Chen';
 const BO = ['bo.json', '1003', 'Bo Chen'];
 
-test.each(['ID\n1001\n1002\n1003\n1004', 'ID,Name\n1001,李伟\n1002,王芳\n1003,陈波\n1004,赵敏'])(
-  'an id beside a name in pinyin fills no cell of %j, because it may be a classmate’s',
-  (list) => {
-    const files = [
-      ['li.json', '1001', 'Li Wei'],
-      ['chen.json', '1002', 'Chen Bo'],
-      ['zhao.json', '1004', 'Zhao Min'],
-    ];
-    const { rows, held, confirm } = grade(list, files);
-    expect([rows, held]).toEqual([{}, { 'li.json': '1001', 'chen.json': '1002', 'zhao.json': '1004' }]);
-    expect(grade(list, files, { confirmed: [confirm('chen.json', '1003')] }).rows).toEqual({ 1003: 'chen.json' });
-  },
-);
+test.each([
+  ['ID\n1001\n1002\n1003\n1004', '1002'],
+  ['ID,Name\n1001,李伟\n1002,王芳\n1003,陈波\n1004,赵敏', 'rival'],
+])('an id beside a name in pinyin fills no cell of %j, because it may be a classmate’s', (list, proposal) => {
+  const files = [
+    ['li.json', '1001', 'Li Wei'],
+    ['chen.json', '1002', 'Chen Bo'],
+    ['zhao.json', '1004', 'Zhao Min'],
+  ];
+  const { rows, held, confirm } = grade(list, files);
+  expect([rows, held]).toEqual([{}, { 'li.json': '1001', 'chen.json': proposal, 'zhao.json': '1004' }]);
+  expect(grade(list, files, { confirmed: [confirm('chen.json', '1003')] }).rows).toEqual({ 1003: 'chen.json' });
+});
 
 test.each([
   ['1001', 'Ann Lee', '1001'],
@@ -39,10 +40,11 @@ test.each([
 });
 
 test.each([
-  ['a nickname', '1001', 'Sunny', '1001'],
-  ['no name', '1001', '', '1001'],
-  ['a middle initial', '1001', 'Ann T. Lee', '1001'],
-  ['a shared family name', '1001', 'Bo Lee', '1001'],
+  ['a nickname', '1001', 'Sunny', 'rival'],
+  ['no name', '1001', '', 'rival'],
+  ['a middle initial', '1001', 'Ann T. Lee', 'rival'],
+  ['a shared family name', '1001', 'Bo Lee', 'rival'],
+  ['a family name that nobody else has', '1003', 'Zoey Roe', '1003'],
   ['an id that is nobody’s', '9999', 'Ann Lee', '1001'],
   ['a classmate’s id', '1003', 'Ann Lee', 'disagrees'],
   ['an unknown id and name', '9999', 'Sunny', 'unknown'],

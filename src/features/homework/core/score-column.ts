@@ -1,6 +1,7 @@
 /** The headings of course systems' score columns, and the values that those columns accept. */
 import { type ClassList, vendorOf } from './class-list.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
+import { describesStudents } from './name-columns.ts';
 import { textAt } from './table.ts';
 
 /** Blackboard's `[Total Pts: 100 Score] |123`, whose words are translated. A calculated column has "up to" before the number. */
@@ -57,8 +58,9 @@ export function decimalMarkOf(list: ClassList, column: number | undefined): '.' 
 }
 
 /** True if the column describes the student, is calculated, or cannot take a number. */
-export function isProtected({ idColumns, firstScoreColumn, points, header }: ClassList, column: number): boolean {
-  if (column < firstScoreColumn || idColumns.includes(column)) return true;
+export function isProtected(list: ClassList, column: number): boolean {
+  const { idColumns, firstScoreColumn, points, header } = list;
+  if (column < firstScoreColumn || idColumns.includes(column) || describesStudents(list, column)) return true;
   const [heading, vendor] = [textAt(header, column), vendorOf(header)];
   if (vendor === 'brightspace') return !/Points Grade\s*(?:<|$)/i.test(heading);
   if (vendor === 'blackboard')

@@ -6,7 +6,6 @@ import { Note, Row, Section, Table } from '#ui/kit/pages.ts';
 import {
   type ClassList,
   type Confirmation,
-  confirmationKey,
   type Gradebook,
   type HeldResult,
   type ListedStudent,
@@ -83,7 +82,7 @@ function HeldTable({ book, list, onConfirm }: TableProps): ReactNode {
   const lines = book.held
     .toSorted((a, b) => hasNoProposal(b) - hasNoProposal(a))
     .map((held) => {
-      const key = confirmationKey(book.confirmation(held.result, null));
+      const key = held.result.source;
       const { option, isTicked = true } = edits.get(key) ?? {};
       const row = option === undefined ? held.likely : rowOf(list, option);
       return { held, key, row, isTicked: isTicked && row !== undefined };
@@ -95,11 +94,11 @@ function HeldTable({ book, list, onConfirm }: TableProps): ReactNode {
   const areAllTicked = ticked.length > 0 && ticked.length === tickable.length;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    onConfirm(ticked.map(({ held, row = null }) => book.confirmation(held.result, row)));
+    onConfirm(ticked.flatMap(({ held, row = null }) => book.confirmations(held.result, row)));
   };
   const rows = lines.map(({ held, key, row, isTicked }) => {
     const { student, name, source } = held.result;
-    const typed = notes.who(name, student);
+    const typed = held.isPairShared ? words.inFile(notes.who(name, student), source) : notes.who(name, student);
     const tick = (
       <label key="tick" className={styles.tick} title={source}>
         <input type="checkbox" checked={isTicked} disabled={row === undefined} onChange={() => edit([key], { isTicked: !isTicked })} />
@@ -134,7 +133,7 @@ function DecidedTable({ book, list, onConfirm }: TableProps): ReactNode {
     .toSorted((a, b) => a.file.source.localeCompare(b.file.source))
     .map(({ file, row }) => {
       const typed = notes.who(file.name, file.student);
-      const choose = (option: string): void => onConfirm([book.confirmation(file, rowOf(list, option) ?? null)]);
+      const choose = (option: string): void => onConfirm(book.confirmations(file, rowOf(list, option) ?? null));
       const choice = <RowChoice key="row" {...{ book, list, typed, row }} candidates={[]} onChange={choose} />;
       return { key: file.source, cells: [typed, choice, file.source] };
     });

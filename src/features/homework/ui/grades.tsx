@@ -39,7 +39,7 @@ export function ResultsTable({ book, actions }: BookProps & { readonly actions: 
   const mean = book.results.reduce((sum, { score }) => sum + score, 0) / book.results.length;
   const results = book.results.map((result) => ({
     ...result,
-    student: book.correctedIdOf(result) ?? result.student,
+    student: book.idOf(result),
     name: shownNameAndTypedId(all, book, result),
   }));
   const { grade: words } = all;

@@ -93,7 +93,7 @@ async function outcomeFor({ received, choices }) {
 
 async function firstHeld(grading) {
   const { book } = await outcomeFor(grading);
-  return { held: book.held, confirmation: book.confirmation(book.held[0].result, book.held[0].likely) };
+  return { held: book.held, confirmation: book.confirmations(book.held[0].result, book.held[0].likely)[0] };
 }
 
 test('stored confirmations apply, also to another grading until they are cleared', async () => {

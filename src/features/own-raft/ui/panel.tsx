@@ -45,6 +45,7 @@ import {
   select,
   usePrograms,
   useSelectedSource,
+  useStoredStages,
   useWorkbench,
 } from './workbench.ts';
 
@@ -170,7 +171,13 @@ function useOpenProblem(origin: RunOrigin, source: string): (Problem & { readonl
   const verdict = useVerdict();
   const frame = useMistake(verdict);
   const difference = useDifference();
-  const isReplaced = origin !== 'editor' && attempt?.setup === setup && (attempt.hasPassed || attempt.problem?.kind === 'source');
+  const stored = useStoredStages();
+  // After a reload there is no attempt, and only the stored result says that the code in the editor has passed.
+  const hasLaterResult =
+    attempt === undefined
+      ? stored?.every(({ passed }) => passed)
+      : attempt.setup === setup && (attempt.hasPassed || attempt.problem?.kind === 'source');
+  const isReplaced = origin !== 'editor' && hasLaterResult;
   if (verdict === undefined || frame === undefined || origin === 'other' || isReplaced) return undefined;
   // The last step of a changed rule's run is a consequence, often in a handler that was not changed.
   const blamed = setup.algorithm === 'paper' ? difference?.frame : isStall(verdict) ? undefined : frame;
