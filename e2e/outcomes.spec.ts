@@ -46,7 +46,7 @@ test('with both switches on, writes are acknowledged, a fault comes, and a reloa
   await page.keyboard.press('u');
   await expect(cluster.button('All scenes')).toBeVisible();
   await cluster.settled();
-  await expect(page.locator('[data-part="run-status"]')).toContainText(/Acknowledged writes: [1-9]\d*\. Lost: 0\./);
+  await expect(page.locator('[data-part="run-status"]')).toContainText(/Acknowledged: [1-9]/);
   await openSummary(cluster);
   await expect(summary(page)).toContainText(/\d+ writes? acknowledged, none lost/);
   const hash = await cluster.hash();

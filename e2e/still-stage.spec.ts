@@ -59,12 +59,12 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       expect(await waiting.count()).toBeGreaterThan(4);
     });
 
-    test('steady writes and random faults move neither the ring nor the commands', async ({ page }) => {
+    test('steady writes and random faults move neither the ring nor the commands, once the chart has its strip', async ({ page }) => {
       test.slow();
       const cluster = new ClusterPage(page);
       await cluster.open(`#calm-election?step=60${parameters}`, 'learn');
+      expect(await movesDuring(page, [() => cluster.choose('client', 'Steady writes')], new RegExp(`^(${COMMANDS})`))).toEqual([]);
       const switchOn = async () => {
-        await cluster.choose('client', 'Steady writes');
         await cluster.choose('faults', 'Random faults');
         // In Present, these switches do not start playback.
         if (name === 'a projector') await presenter(page).play.click();
@@ -72,8 +72,8 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
         await page.keyboard.press('Space');
       };
       expect(await movesDuring(page, [switchOn], new RegExp(`^(node|${COMMANDS})`))).toEqual([]);
-      await expect(page.locator('[data-part="run-status"]')).toContainText(/Acknowledged writes: [1-9]/);
-      // Under the count of writes, a phone's rows scroll to the step's node.
+      await expect(page.locator('[data-part="run-status"]')).toContainText(/Acknowledged: [1-9]/);
+      // Under the chart, a phone's rows scroll to the step's node.
       const rows = name === 'a phone' ? '' : 'row|';
       expect(await movesDuring(page, Array(10).fill(key), new RegExp(`^(node|${rows}${COMMANDS})`))).toEqual([]);
     });

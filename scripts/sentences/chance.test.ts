@@ -137,7 +137,10 @@ test('a write that finds a leader in only one run is reported', async () => {
 
 test('an election that only one run can hold is reported', async () => {
   const { stated } = await compare(playFile(1, FIVE, ['at 500ms: crash 1', 'crash 2']), 'voters 4');
-  expect(stated).toEqual([expect.stringMatching(/won term/), 'No node was elected after term 1.']);
+  expect(stated).toEqual([
+    expect.stringMatching(/^The outage lasted .* for the election/),
+    expect.stringMatching(/so far .* without a majority/),
+  ]);
 });
 
 test('no request of a rule’s pair is redirected', () => {

@@ -17,7 +17,7 @@ const seeds = (sample) => Array.from({ length: sampleSize(500, sample) }, (_, of
 
 /** The claims that only state a difference between two accounts. */
 const PLAIN = [
-  ...['service', 'serves-again', 'time-without-majority', 'time-without-commits', 'wins', 'win-count', 'any-violation', 'status', 'term'],
+  ...['service', 'serves-again', 'outages', 'wins', 'win-count', 'any-violation', 'status', 'term'],
   ...['overwrote', 'behind', 'fell-behind', 'kept-up', 'installed', 'no-snapshot', 'value', 'members', 'not-requested'],
 ];
 

@@ -118,7 +118,10 @@ test.each([
 
 test('a restart that an omitted crash makes needless does not prevent a conclusion', async () => {
   const outcome = await compare(fileOf(THREE, ['at 400ms: crash 1', 'at 900ms: restart 1']), 'without 1');
-  expect(contrastOf(outcome)[0]).toBe('The leader of term 1, node 1, crashed.');
+  expect(contrastOf(outcome)).toEqual([
+    expect.stringMatching(/^The outage lasted 211 ms: 163 ms waiting for a timeout/),
+    'There was no outage.',
+  ]);
 });
 
 test('a write keeps its time although only the second run has events before it', async () => {
@@ -205,12 +208,10 @@ test('a running follower that lacks a committed entry in only one run is no deta
 test('steady writes that stop for lack of a majority are no detail, and each further difference has a row', async () => {
   const steps = ['at 400ms: write-every 50ms', 'at 600ms: crash 2', 'crash 3', 'at 4s: restart 2', 'restart 3', 'at 5s: wait'];
   const outcome = await checkedComparison(fileOf(FIVE, steps), 'voters 3');
-  expect(outcome.contrast.side).toBe(0);
-  expect(contrastOf(outcome)).toEqual([
-    expect.stringMatching(/^\d+ steady writes were acknowledged\.$/),
-    expect.stringMatching(/^\d+ steady writes were acknowledged\. No majority was available for 3\.4 s\.$/),
-  ]);
-  expect(outcome.cells('Outage')).toEqual([['A majority was always available.', 'No majority was available for 3.4 s.']]);
+  const outages = ['There was no outage.', 'The outage lasted 3.5 s, nearly all of it without a majority.'];
+  expect(outcome.contrast.side).toBe(1);
+  expect(contrastOf(outcome)).toEqual(outages);
+  expect(outcome.cells('Outage')).toEqual([outages]);
   expect(outcome.cells('Also')).toEqual([]);
 });
 

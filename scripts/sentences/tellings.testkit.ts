@@ -56,16 +56,7 @@ const TELLINGS = {
   },
   'lost majority': {
     any: [
-      ...[
-        'service',
-        'alone',
-        'impasse',
-        'no-leader-after',
-        'time-without-majority',
-        'joint-blocked',
-        'removed-still-leads',
-        'removed-leader',
-      ],
+      ...['service', 'alone', 'impasse', 'no-leader-after', 'outages', 'joint-blocked', 'removed-still-leads', 'removed-leader'],
       ...[
         'stepped-down',
         'stale-leader',
@@ -91,10 +82,12 @@ const TELLINGS = {
       'refused-before-win',
       'result-before-win',
       'steady-total',
+      'writes-go-on',
+      'outages',
       isVerdict('committed'),
     ],
   },
-  outage: { any: ['time-without-majority'] },
+  outage: { any: ['outages'] },
   retry: { any: ['retried', isNote('retry')] },
   repeat: { any: ['repeated', isNote('RequestRepeated')] },
   configuration: { any: ['configuration'] },

@@ -2,6 +2,7 @@
  * One check for each type of claim. A check takes the `Evidence` of the range and the claim, and returns whether the frames bear it out.
  * No check shares code with the finders, and none reads a sentence.
  */
+
 import { leads } from '../evidence.testkit.ts';
 import { FALL_CHECKS } from './falls.testkit.ts';
 import { FAULT_CHECKS, hasNoFault } from './faults.testkit.ts';
@@ -13,6 +14,7 @@ import { NOTE_CHECKS } from './notes.testkit.ts';
 import { REQUEST_HISTORY_CHECKS } from './request-history.testkit.ts';
 import { REQUEST_CHECKS, steadyRequests } from './requests.testkit.ts';
 import { STATE_CHECKS } from './state.testkit.ts';
+import { TIME_CHECKS } from './time.testkit.ts';
 import { VIOLATION_CHECKS, violationsOf } from './violations.testkit.ts';
 
 const countOf = ({ requests }, request) => requests.filter((each) => identityOf(each) === identityOf(request)).length;
@@ -46,6 +48,7 @@ export const CHECKS = {
   ...MEMBER_CHECKS,
   ...NOTE_CHECKS,
   ...STATE_CHECKS,
+  ...TIME_CHECKS,
   ...FAULT_CHECKS,
   ...LIVENESS_CHECKS,
   ...VIOLATION_CHECKS,

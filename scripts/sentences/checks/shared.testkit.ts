@@ -24,10 +24,14 @@ export function hasTwin(run, { call, kind }) {
 }
 export const isUncommitted = (run, request) => hasTwin(run, request) || !isCommitted(run, request);
 export const isInNoLog = (run, request) => hasTwin(run, request) || run.holdersOf(request).length === 0;
+/** A node of a later term rejects the message, so that copy does not count. */
 export const isInMessage = (run, request) =>
   run.last.flights.some(
     ({ status, message }) =>
-      status !== 'lost' && message.type === 'MsgApp' && message.entries.some((entry) => run.isEntryOf(request, entry)),
+      status !== 'lost' &&
+      message.type === 'MsgApp' &&
+      message.term >= run.node(message.to).term &&
+      message.entries.some((entry) => run.isEntryOf(request, entry)),
   );
 export const isDiscarded = (run, request) =>
   hasTwin(run, request) ||
@@ -87,7 +91,9 @@ export function lacksSnapshot(run, leader, node) {
   const hasSnapshot = (wanted) =>
     run.last.flights.some(({ status, message }) => status === wanted && message.to === node.id && message.type === 'MsgSnap');
   const needsOne = node.term === leader.term && lastEntryOf(node).index < leader.log.snapshot.index;
-  return needsOne && !hasSnapshot('flying') && (!carries(run, leader, node, 'MsgSnap') || hasSnapshot('held'));
+  // A held snapshot of an earlier leader does not keep this one from sending its own.
+  const awaitsHeldOne = hasSnapshot('held') && leader.progress.some(({ id, state }) => id === node.id && state === 'StateSnapshot');
+  return needsOne && !hasSnapshot('flying') && (!carries(run, leader, node, 'MsgSnap') || awaitsHeldOne);
 }
 
 export const acknowledges = (run, leader) => (node) => exchanges(run, leader, node, 'MsgApp') && !lacksSnapshot(run, leader, node);

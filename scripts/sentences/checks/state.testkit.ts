@@ -1,6 +1,6 @@
 /** The checks of claims about what holds at the end of a range. */
 import { entriesOf, followsRaft } from '#sim';
-import { hasMajority, serverAt, timeWithout } from '../changes-oracle.testkit.ts';
+import { hasMajority, serverAt } from '../changes-oracle.testkit.ts';
 import { entryOn, hasCommitted, isSame, lastEntryOf, leads, runs } from '../evidence.testkit.ts';
 import {
   acknowledges,
@@ -188,8 +188,6 @@ export const STATE_CHECKS = {
 
   service: (run, { service }) => SERVICES[service](run),
   'serves-again': (run, { node }) => serverAt(run, run.last)?.id === node && serverAt(run, run.frames[run.from]) === undefined,
-  'time-without-majority': (run, { time }) => time === timeWithout(run, hasMajority),
-  'time-without-commits': (run, { time }) => time === timeWithout(run, serverAt),
 
   remedy: isForecast,
   'remedy-discards': ofRequest((run, request) => isForecast(run) && isUncommitted(run, request)),

@@ -5,6 +5,7 @@ import { createPortal, flushSync } from 'react-dom';
 import { isClusterView, type ViewName } from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
 import { EXPORT_LIMIT } from '#view/space-time';
+import { outagesBetween } from '#view/summary';
 import type { Catalogue } from '#view/text';
 import { EXPORT_WORDS } from '#view/text';
 import { timelineDrawing } from '#view/timeline';
@@ -18,7 +19,7 @@ import { fitsPng, type Picture } from '../pictures/picture.ts';
 import { elementPicture, stagePicture } from '../pictures/stage-picture.ts';
 import { pictureStamp } from '../pictures/stamp.ts';
 import { useAllMarks } from '../playback/timeline/scrubber-marks.ts';
-import { useFrame, useSessionState, useSetup, useText } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { CompleteLogs, useCompleteLogsSize } from '../stage/log/complete-logs.tsx';
 import { useDiagramDrawing } from '../stage/space-time/use-drawing.ts';
 import { useRunIndex, useTimelineScale } from '../state/run-index.ts';
@@ -155,7 +156,12 @@ function TimelinePicture(take: TakeProps) {
   const marks = useAllMarks();
   const { picture } = text.exports;
   const title = picture.over(picture.views.timeline, 0, run.last.number);
+  const outages = outagesBetween(useSession(), 0, run.last.number);
   return (
-    <TakeButtons {...take} place={`${frame.number}`} make={() => drawn(timelineDrawing(run, scale, marks, frame.number, text, title))} />
+    <TakeButtons
+      {...take}
+      place={`${frame.number}`}
+      make={() => drawn(timelineDrawing(run, scale, { marks, outages }, frame.number, text, title))}
+    />
   );
 }

@@ -10,6 +10,7 @@ import { Icon } from '../controls/icon.tsx';
 import { useBox } from '../controls/use-box.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { SelectionAnnouncer } from '../stage/ring/selection-announcer.tsx';
+import { StatusStrip } from '../stage/status/status-strip.tsx';
 import { mainView } from '../stage/views/view-list.ts';
 import { Views } from '../stage/views.tsx';
 import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
@@ -102,7 +103,10 @@ export function SideStage({ open, side, view, slideFactor }: SideStageProps): Re
   return (
     <div {...useSceneAttributes()} ref={box} className={styles.frame} data-side={side}>
       <div ref={root} className={styles.stage} style={magnified}>
-        <SideContext value={compared}>{(layout === undefined || size.width > 0) && picture}</SideContext>
+        <SideContext value={compared}>
+          <StatusStrip hasPlot={Body === undefined} />
+          <div className={styles.view}>{(layout === undefined || size.width > 0) && picture}</div>
+        </SideContext>
       </div>
       <SelectionAnnouncer />
     </div>

@@ -1,17 +1,16 @@
 /** The notices of the stage. Each takes a row above the picture. */
 
-import { type ReactNode, useState } from 'react';
-import { isClusterView, isViewAvailable, VIEW_NAMES } from '#scenario';
+import { useState } from 'react';
+import { isViewAvailable, VIEW_NAMES } from '#scenario';
 import { NoticeBar, NoticeRow } from '../controls/notices/notice-bar.tsx';
 import { OfflineNotice } from '../controls/notices/offline-notice.tsx';
 import { ParameterNotice } from '../controls/notices/parameter-notice.tsx';
 import { RunNotKeptNotice, StorageNotice } from '../controls/notices/storage-notice.tsx';
-import { useView } from '../current-view.ts';
 import { useSetup, useText } from '../session-context.tsx';
-import { useChallengeRule, useHidesLogs } from '../state/stage-scene.ts';
+import { useChallengeRule } from '../state/stage-scene.ts';
 import { useRejectedView } from './follow-scenes.ts';
 import { SkipNotice } from './skip/skip-notice.tsx';
-import { RandomFaults, StatusRow } from './status/status-row.tsx';
+import { RandomFaults } from './status/random-faults.tsx';
 
 /** Notices about the browser are not for an audience. */
 export function StageNotices({ isPresented }: { readonly isPresented: boolean }) {
@@ -24,18 +23,10 @@ export function StageNotices({ isPresented }: { readonly isPresented: boolean })
       {!isPresented && <ParameterNotice />}
       {!isPresented && <StorageNotice isBesideRun />}
       {!isPresented && <OfflineNotice />}
-      <Status isPresented={isPresented} />
       <RandomFaults />
       <SkipNotice isPresented={isPresented} />
     </>
   );
-}
-
-/** Beside the ring, the status stands above the logs, so that the ring does not move when it appears. */
-function Status({ isPresented }: { readonly isPresented: boolean }): ReactNode {
-  const hidesLogs = useHidesLogs();
-  if (!isClusterView(useView().name)) return <StatusRow place="stage" />;
-  return hidesLogs && <StatusRow place={isPresented ? 'corner' : 'stage'} />;
 }
 
 function RejectedView() {

@@ -4,7 +4,7 @@
  */
 
 import type { ReactNode } from 'react';
-import { isFigureView } from '#scenario';
+import { isClusterView, isFigureView } from '#scenario';
 import { useView } from '../current-view.ts';
 import { useSetup } from '../session-context.tsx';
 import { useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
@@ -18,6 +18,7 @@ import { SelectionAnnouncer } from './ring/selection-announcer.tsx';
 import { RulesBanner } from './rules-banner.tsx';
 import { SceneLoader } from './scene-loader.tsx';
 import styles from './stage.module.css';
+import { StatusStrip } from './status/status-strip.tsx';
 // A style sheet of its own would cost every link another round trip.
 import './ring/hidden-concepts.css';
 import './ring/pointing.css';
@@ -47,6 +48,7 @@ export function Stage(parts: ViewsProps): ReactNode {
       <StageNotices isPresented={slide !== undefined} />
       <div className={styles.picture} data-part="picture">
         <FeatureBar />
+        <StatusStrip hasPlot={isClusterView(name)} />
         <div className={styles.body}>
           <Views {...parts} isEditingLogs={isEditingLogs} />
         </div>

@@ -28,7 +28,14 @@ test('timeline: every lane by name, the terms, marks that fit, and where the pla
   const head = world.head.number;
   const index = extendRunIndex(undefined, (number) => world.frames[number] ?? world.head, head, world.setup);
   const marks = [0, 100, 200].map((frame) => ({ type: 'leader' as const, frame, label: 'elected' }));
-  const drawing = timelineDrawing(index, timelineScale({ at: () => ({}) }, head), marks, 100, EN, 'Timeline');
+  const drawing = timelineDrawing(
+    index,
+    timelineScale({ at: () => ({}) }, head),
+    { marks, outages: [{ start: { frame: 50 }, end: 90, length: 200_000 }] },
+    100,
+    EN,
+    'Timeline',
+  );
   expectInside(drawing);
   const { term, roles, faults, clients } = EN.timeline.lanes;
   expect(wordsOf(drawing)).toEqual(expect.arrayContaining(['Timeline', term, roles, faults, clients, 'elected', `Step 100 of ${head}`]));

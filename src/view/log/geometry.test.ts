@@ -68,8 +68,8 @@ test.each([
   }
 });
 
-test.each([3, 5, 7])('%i rows and the tally fit into the least height of the logs, also under the count of steady writes', (rows) => {
-  const height = heightOfWholeLogs(rows) - 20;
+test.each([3, 5, 7])('%i rows and the tally fit into the least height of the logs', (rows) => {
+  const height = heightOfWholeLogs(rows);
   const { row, cell, tallyHeight } = logGeometry('main', { width: 390, height }, content(30, rows));
   expect(20 + rows * row + tallyHeight).toBeLessThanOrEqual(height);
   expect(cell).toBeGreaterThanOrEqual(14);

@@ -5,7 +5,7 @@ import type { Mark } from './mark.ts';
 
 /** Fields that are not drawn, or that the sentence repeats. Any other field is stored. */
 const OMITTED = new Set([
-  ...['shape', 'describe', 'explain', 'legend', 'isTransient', 'revealsAnswer', 'isProgress', 'isUntitled', 'concepts'],
+  ...['shape', 'describe', 'explain', 'legend', 'isTransient', 'revealsAnswer', 'whileAsking', 'isProgress', 'isUntitled', 'concepts'],
   ...['call', 'wordings', 'data', 'type'],
 ]);
 

@@ -106,6 +106,8 @@ export type Mark = Shape & {
   readonly whileRunning?: Mark;
   /** It is left out while a lesson's question is open. */
   readonly revealsAnswer?: boolean;
+  /** The mark that replaces this one while a question is open, because a part of it could reveal the answer. */
+  readonly whileAsking?: Mark;
   /** It is part of the leader's progress table, which a slide shows only if its scene points at it. */
   readonly isProgress?: boolean;
   /** It shows one of the cluster's options. A story leaves it out, because its titles say how its runs differ. */

@@ -38,6 +38,8 @@ interface TextScene {
   readonly drawn?: readonly string[] | undefined;
   /** The sentences of a story's scene. They replace the step's sentences and facts, which may answer the scene's question. */
   readonly told?: readonly string[] | undefined;
+  /** The heading of the chart of the steady writes, followed by its description. */
+  readonly steady?: readonly string[] | undefined;
   readonly upcoming: Upcoming | undefined;
   /** Where the playhead stands. */
   readonly now: VirtualTime;
@@ -53,7 +55,7 @@ export function textView(scene: TextScene): readonly TextSection[] {
     nodes,
     messages,
     network,
-    calls,
+    calls: (own) => [...steadyWrites(own), ...calls(own)],
     safety,
   };
   const names = scene.setup.logs === undefined ? (Object.keys(makers) as SectionName[]) : OF_LOGS;
@@ -68,6 +70,7 @@ export function pictureText(scene: TextScene, withLogs: boolean): string {
     ...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)),
     ...(frame.flights.length === 0 ? [] : messages(scene)),
     ...faults(scene, []),
+    ...steadyWrites(scene),
   ];
   return [...markTexts(step.marks, text), ...lines.map(flatten)].join('\n');
 }
@@ -175,6 +178,17 @@ function waysOf(
     holds: ways.holds(link.holds.map(messageName)),
   };
   return linkFaultsOf(link, setup).map((fault) => words[fault]);
+}
+
+function steadyWrites({ steady: [heading, ...sentences] = [] }: TextScene): readonly TextLine[] {
+  return heading === undefined
+    ? []
+    : [
+        line(
+          heading,
+          sentences.map((sentence) => line(sentence)),
+        ),
+      ];
 }
 
 function calls({ frame, text }: TextScene): readonly TextLine[] {

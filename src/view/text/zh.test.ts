@@ -35,6 +35,7 @@ const WORDS = ['甲', '乙'] as const;
 
 /** Two things that a text can be given, by what English calls it; everything else is given numbers. */
 const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
+  places: [[[1, 2]], [[3, 4]]],
   because: WORDS,
   both: BOTH,
   can: [[1, 2], [3]],

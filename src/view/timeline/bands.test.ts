@@ -3,7 +3,7 @@ import { playedPreset } from '#testkit/scenario/played-preset';
 import { settledRun } from '#testkit/sim/run';
 import { presetRun } from '../step/presets.testkit.ts';
 import { EN } from '../text/en.ts';
-import { bandWordings, gapBefore, labelChanges, termBands } from './bands.ts';
+import { bandWordings, interruptionBefore, labelChanges, termBands } from './bands.ts';
 import { extendRunIndex } from './run-index.ts';
 import { extendTape } from './timeline.ts';
 
@@ -49,7 +49,18 @@ test('the labels change only at the listed frames', () => {
   const changes = Array.from({ length: 100 }, (_, frame) => frame + 1).filter(
     (frame) => `${labels(RUN, frame)}` !== `${labels(RUN, frame - 1)}`,
   );
-  expect(labelChanges(termBands(RUN, 100)).filter(Number.isFinite)).toEqual(changes);
+  expect(labelChanges(termBands(RUN, 100), []).filter(Number.isFinite)).toEqual(changes);
+});
+
+test('a band gives the length of its outage only once that has ended', () => {
+  const band = termBands(RUN, 100).findLast(({ wins }) => wins.length > 0);
+  const win = band.wins[0].frame;
+  const outages = [{ start: { frame: win - 9 }, end: win + 5, length: 211_000 }];
+  const labelAt = (shown) => bandWordings(band, shown, interruptionBefore(band, { endedAt: () => undefined }, outages, shown), EN)[0];
+  expect([labelAt(win + 4), labelAt(win + 5)]).toEqual([
+    expect.stringMatching(/wins$/),
+    expect.stringMatching(/after an outage of 211 ms$/),
+  ]);
 });
 
 test('bands that end at an open question show nothing of what follows it', () => {
@@ -130,7 +141,7 @@ test('a restored cluster’s terms have their own bands, and only its win follow
     [1, 2, 1],
     [2, 2, 1],
   ]);
-  expect(won.map((band) => gapBefore(band, index.gaps))).toEqual([undefined, expect.any(Number)]);
+  expect(won.map((band) => interruptionBefore(band, index.gaps, [], index.last.number)?.type)).toEqual([undefined, 'gap']);
 });
 
 test('a stopped member with old data does not hide the terms of the new cluster', () => {

@@ -45,8 +45,6 @@ export interface CallBar {
   readonly status: CallStatus;
 }
 
-type Outage = Pick<FaultSpan, 'from' | 'to'>;
-
 /** Shared by the indexes of one run: only ever added to, except that what lasts comes to its end. */
 export interface Lanes {
   /** Node i stands at roles[i - 1]. */
@@ -54,12 +52,10 @@ export interface Lanes {
   /** Ascending by `from`. */
   readonly faults: readonly FaultSpan[];
   readonly calls: readonly CallBar[];
-  /** The stretches in which the steady client got no acknowledgement. */
-  readonly outages: readonly Outage[];
 }
 
 export function emptyLanes(): Lanes {
-  return { roles: [], faults: [], calls: [], outages: [] };
+  return { roles: [], faults: [], calls: [] };
 }
 
 /** Adds a frame. `previous` is the one before; undefined for the first. */
@@ -72,14 +68,6 @@ export function addToLanes(lanes: Lanes, frame: Frame, previous: Frame | undefin
   }
   if (frame.links !== previous?.links) addLinks(lanes, frame, setup);
   if (frame.calls !== previous?.calls) addCalls(lanes, frame);
-  if (frame.steady?.stalledSince !== previous?.steady?.stalledSince) addOutage(lanes, frame);
-}
-
-function addOutage({ outages }: Lanes, { steady, number }: Frame): void {
-  const all = outages as Outage[];
-  const last = all.at(-1);
-  if (last !== undefined && last.to === undefined) all[all.length - 1] = { ...last, to: number };
-  if (steady?.stalledSince !== undefined) all.push({ from: steady.stalledSince, to: undefined });
 }
 
 function addRole({ roles }: Lanes, node: NodeView, from: FrameNumber): void {

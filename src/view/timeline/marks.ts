@@ -81,8 +81,13 @@ function markOfType({ type, frame, parts }: Moment, state: Frame, text: Catalogu
     case 'writes':
       // A series of commands in etcd's terminal may only read.
       return { type: 'act', frame, label: first.type === 'printed' || first.type === 'typed' ? words.typed : words.writes };
-    case 'refused':
     case 'fault':
+      return {
+        type: 'act',
+        frame,
+        label: first.command?.type === 'flush-latency' ? words.disk(first.node, first.command.micros) : words.fault,
+      };
+    case 'refused':
     case 'split':
     case 'pause':
     case 'resume':

@@ -6,3 +6,4 @@ export { groundOfRule, groundsOf, paperGroundsOf } from './grounds.ts';
 export { whyNot } from './not.ts';
 export type { Check, CheckGroup, Question, WhyNot } from './not-checks.ts';
 export { questionsFor, questionText } from './not-questions.ts';
+export { type TimeSpent, timeSpentAt } from './time-spent.ts';

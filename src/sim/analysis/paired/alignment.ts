@@ -90,6 +90,13 @@ export class Alignment {
     return isManual ? undefined : delay;
   }
 
+  /** Returns the time that both runs have reached, by the clock of each. One run's last event can lie well before the other's. */
+  timesAt([first, second]: Pair<FrameNumber>): Pair<VirtualTime> {
+    const delay = this.delayAt(1, second) ?? 0;
+    const end = Math.max(this.runs[0].frame(first).time, this.runs[1].frame(second).time - delay);
+    return [end, end + delay];
+  }
+
   /** Returns the last frame of the second run at a time of the first, which lies between `frame` and its successor. */
   secondAt(frame: FrameNumber, time: VirtualTime): FrameNumber {
     const position = this.#position(0, frame);

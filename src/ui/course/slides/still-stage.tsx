@@ -26,6 +26,7 @@ import { pictureStamp } from '../../pictures/stamp.ts';
 import { SessionContext, useFrame, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useDiagramDrawing } from '../../stage/space-time/use-drawing.ts';
 import { Stage } from '../../stage/stage.tsx';
+import { useChartLines } from '../../stage/status/status-strip.tsx';
 import { useComparison } from '../../state/comparison.ts';
 import { type SlideLayout, type StageScene, stageScene, WithScene } from '../../state/stage-scene.ts';
 import { useMarkFilter, useStep } from '../../state/step.ts';
@@ -177,8 +178,9 @@ function figureText(stage: HTMLElement | null): string {
 
 export function usePictureText(withLogs: boolean): string {
   const [frame, step, setup, text] = [useFrame(), useStep(), useSetup(), useText()];
-  const marks = step.marks.filter(useMarkFilter());
-  return pictureText({ frame, step: { ...step, marks }, upcoming: undefined, now: frame.time, setup, text }, withLogs);
+  const marks = useMarkFilter()(step.marks);
+  const steady = useChartLines(frame.number);
+  return pictureText({ frame, step: { ...step, marks }, steady, upcoming: undefined, now: frame.time, setup, text }, withLogs);
 }
 
 /** Animation frames without a change after which the stage counts as drawn, and the most that its parts may take to load. */

@@ -7,6 +7,7 @@ import { textView } from '#view/text-view';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { features } from '../../installed-features.ts';
 import { SessionContext, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useChartLines } from '../../stage/status/status-strip.tsx';
 import { useComparison } from '../../state/comparison.ts';
 import { useFocus, useIsQuestionOpen, useStageScene } from '../../state/stage-scene.ts';
 import { useMarkFilter, useMarks, useStep } from '../../state/step.ts';
@@ -51,15 +52,16 @@ function RunText(): ReactNode {
   const head = useSessionState((state) => state.head);
   const frame = session.frame(cursor);
   const step = useStep(cursor);
-  const isAllowed = useMarkFilter();
+  const allowedOf = useMarkFilter();
   const drawn = useDrawnLines(cursor);
   const words = text.textView;
   const now = Math.max(frame.time, session.now());
   const sections = textView({
     frame: focus?.showsMessage === undefined ? frame : { ...frame, flights: frame.flights.filter(focus.showsMessage) },
-    step: { ...step, marks: focus === undefined ? step.marks.filter(isAllowed) : drawnMarks },
+    step: { ...step, marks: focus === undefined ? allowedOf(step.marks) : drawnMarks },
     told: focus?.sentences,
     drawn,
+    steady: useChartLines(cursor),
     upcoming: session.upcoming(),
     now,
     setup,

@@ -74,7 +74,9 @@ function Row(props: LogRowViewProps): ReactNode {
       {slots.map(({ column }) => (
         <span key={column} className={styles.slot} {...inColumn(geometry, column)} />
       ))}
-      {last > 0 && endOf(grid, last) <= view.left + geometry.names + geometry.snapshots && <Earlier last={last} />}
+      {last > 0 && endOf(grid, last) <= view.left + geometry.names + geometry.snapshots && (
+        <Earlier last={last} isBrief={tags.length > 0 && view.width < EARLIER_BESIDE_TAG} />
+      )}
       {progress && props.hasRail && <ProgressRail mark={progress} grid={grid} />}
       {check && (
         <CheckMark
@@ -134,12 +136,15 @@ function Cells({ gridId, row, grid, lit, marks, history, isBroken, hasRail }: Lo
     ));
 }
 
+/** In a narrower grid, the index after the dots would cover the row's tags. */
+const EARLIER_BESIDE_TAG = 220;
+
 /** Where all that a node has lies left of what is seen, its row would look empty. */
-function Earlier({ last }: { readonly last: Index }) {
+function Earlier({ last, isBrief }: { readonly last: Index; readonly isBrief: boolean }) {
   const { log } = useText().stage;
   return (
     <span className={styles.earlier} aria-hidden="true" title={log.endsAt(last)}>
-      {log.earlier(last)}
+      {isBrief ? '…' : log.earlier(last)}
     </span>
   );
 }

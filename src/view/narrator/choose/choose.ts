@@ -54,15 +54,25 @@ export function choose(findings: Findings, policy: Policy, ruler: Ruler): Captio
   const afterthought = ifRoom !== undefined && further.length === 0 && fits([...reason, ifRoom]) ? [ifRoom] : [];
   const news = [...further, ...afterthought, ...more];
   const changes = untold(findings.changes, [...covered, ...coverOf([...headline, ...reason, ...news])]);
-  const important = changes.filter(({ isMinor }) => !isMinor).sort((a, b) => Number(b.isPoint === true) - Number(a.isPoint === true));
+  const important = byImportance(changes);
   const caption = { headline, reason, further: [...news, ...important.slice(0, policy.room.changes)] };
   return withinRoom(caption, policy.room.sentences);
 }
 
-/** Drops sentences until the caption fits: first the end of the reason, unless it tells a change, and then news, which the summary has too. */
+/** Returns the changes that are not minor, with the points first and the asides last. */
+function byImportance(changes: readonly Claim[]): readonly Claim[] {
+  const rankOf = ({ isPoint, isAside }: Claim): number => (isPoint ? 0 : isAside ? 2 : 1);
+  return changes.filter(({ isMinor }) => !isMinor).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/**
+ * Drops sentences until the caption fits: first an aside, then the end of the reason, unless it tells a change, and then news, which the
+ * summary has too.
+ */
 function withinRoom(caption: Caption, sentences: number): Caption {
   const { reason, further } = caption;
   if (1 + reason.length + further.length <= sentences) return caption;
+  if (further.at(-1)?.isAside) return withinRoom({ ...caption, further: further.slice(0, -1) }, sentences);
   const isOrdinary = ({ isPoint, isUrgent }: Claim): boolean => !isPoint && !isUrgent;
   const last = reason.at(-1);
   if (reason.length > 1 && last !== undefined && isOrdinary(last) && last.covers === undefined)
@@ -76,8 +86,7 @@ export function chooseHeadline({ claims, changes, oldNews }: Findings, policy: P
   const further = claims.filter((claim) => !clauses.includes(claim) && hasRole(claim, pattern.further ?? [])).slice(0, policy.room.further);
   const covered = [...oldNews, ...coverOf([...clauses, ...further])];
   const others = pattern.saysNothing ? untold(changes, covered) : [];
-  const important = others.filter(({ isMinor }) => !isMinor);
-  const change = important.find(({ isPoint }) => isPoint) ?? important[0] ?? others[0];
+  const change = byImportance(others)[0] ?? others[0];
   return { headline: change === undefined ? clauses : [change], further, covered };
 }
 

@@ -1,6 +1,6 @@
 /** The claims about what holds at the end of a range, and what would change it. */
 import type { Entry, EntryId, Index, NodeId, Term } from '#raft';
-import type { Half, PropertyName, Service, VirtualTime } from '#sim';
+import type { Half, PropertyName, Service } from '#sim';
 import type { FaultKind } from '../../summary/facts.ts';
 import type { LagCause, Repair } from '../range/outcome.ts';
 import type { Request } from './requests.ts';
@@ -74,8 +74,6 @@ export interface StateFacts {
   // Service.
   service: { service: Service };
   'serves-again': { node: NodeId };
-  'time-without-majority': { time: VirtualTime };
-  'time-without-commits': { time: VirtualTime };
 
   // Faults and their remedies.
   violated: { properties: readonly PropertyName[]; isExpected: boolean };

@@ -47,9 +47,7 @@ const CLAIMS: Readonly<Record<Aspect, (scope: Scope) => Claim>> = {
   requests: ownRequestsClaim,
   service: ({ own }) => ({ type: 'service', service: own.service }),
   steady: ({ own }) => ({ type: 'steady-acknowledged', count: own.steady.acknowledged }),
-  'no-majority': ({ own }) => ({ type: 'time-without-majority', time: own.outage['no-majority'] }),
   leaders: ({ own }) => ({ type: 'win-count', count: own.wins.length }),
-  'no-leader': ({ own }) => ({ type: 'time-without-commits', time: own.outage['no-leader'] }),
   members: ({ own: { voters, learners } }) => ({ type: 'members', voters, learners }),
   status: ({ own, concerned }) => {
     const { status = 'running' } = [...concerned, ...own.nodes].find((node) => node.status !== 'running') ?? {};
@@ -177,13 +175,8 @@ export function accountContrasts(compared: Compared, differences: readonly Diffe
   if (main === undefined) return [];
   // These could be taken for general claims, but a few milliseconds can decide them.
   const isOfThisRun = main.aspect === 'commit' || main.aspect === 'values';
-  const own = mapPair(differenceClaims(compared, main), (claim) => (isOfThisRun ? inThisRun(claim) : claim));
-  // An outage explains a count of writes, so the run that had it comes second, where there is room for both.
-  const outage = main.aspect === 'steady' ? differences.find(({ aspect }) => aspect === 'no-majority') : undefined;
-  const [ours, theirs] = mapPair(compared.accounts, (account) => account.outage['no-majority']);
-  const worse: Side = ours > theirs ? 0 : 1;
-  const claims = mapPair(own, (claim, side) => (outage && side === worse ? [claim, differenceClaims(compared, outage)[side]] : [claim]));
-  return [{ role: 'other-account', side: outage === undefined ? 1 : otherSide(worse), claims }];
+  const claims = mapPair(differenceClaims(compared, main), (claim) => [isOfThisRun ? inThisRun(claim) : claim]);
+  return [{ role: 'other-account', side: 1, claims }];
 }
 
 /** Finds the latest request that got the same result in another way: by more attempts or entries, or as another kind of read. */

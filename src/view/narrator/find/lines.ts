@@ -1,10 +1,12 @@
 /** Finds the labelled lines of a range's summary. Repetition is counted. */
+
 import { type FrameNumber, followsRaft } from '#sim';
 import { violatesSafety } from '../../step/harm.ts';
 import { type Leadership, lastChangeOf, type RequestFate } from '../../summary/facts.ts';
 import { hasSucceeded, isDoomed, keepsCommits, statusOf } from '../../summary/request-status.ts';
-import { summarize } from '../../summary/summary.ts';
+import { outagesBetween, summarize } from '../../summary/summary.ts';
 import { coverOf, untold } from '../choose/untold.ts';
+import type { Candidate } from '../claims/claim.ts';
 import { type Claim, found } from '../claims/claim.ts';
 import { type Instance, nodesOf, OUTAGE } from '../claims/instances.ts';
 import type { Request } from '../claims/requests.ts';
@@ -17,13 +19,14 @@ import { historyOf } from './request-history.ts';
 import { fateOf } from './request-lines.ts';
 import { coverOfRequests, steadyCount } from './requests.ts';
 import { coverOfState, remedyOf, stateClaims } from './state.ts';
+import { outagesClaim, requestTime, steadyTime, typicalWrite, writesTake } from './time.ts';
 import { causeOfViolation } from './violations.ts';
 
 /** How much a line adds to a headline, from the most to the least. */
 export const LINE_RANKS = ['safety', 'subject', 'leaders', 'failed', 'now', 'count', 'elections', 'request', 'faults', 'changes'] as const;
 
 export type LineSubject =
-  'safety' | 'liveness' | 'leaders' | 'elections' | 'write' | 'read' | 'steady' | 'returns' | 'changes' | 'faults' | 'now';
+  'safety' | 'liveness' | 'leaders' | 'elections' | 'outage' | 'write' | 'read' | 'steady' | 'returns' | 'changes' | 'faults' | 'now';
 
 export interface Line {
   readonly subject: LineSubject | Request;
@@ -42,6 +45,8 @@ export interface Line {
 export interface LineOptions {
   /** Leaves out why no leader can be elected or last, because the run beside it cannot be analysed in the same way. */
   readonly omitsLiveness?: boolean;
+  /** Leaves out the outages and the latencies, which a caption gives only where they are the point, and a comparison only if they differ. */
+  readonly omitsTimes?: boolean;
   /** The step after which campaigns are listed. By default, those before the first command count as the first election, and are left out. */
   readonly electionsFrom?: FrameNumber;
 }
@@ -61,11 +66,12 @@ export function coverOfLine({ claims, covers = [] }: Line): readonly Instance[] 
 
 /** Returns the lines in reading order. They keep the request of the headline, and do not repeat the state if it names that. */
 export function linesOf(range: Range, headline: readonly Claim[], options: LineOptions = {}): readonly Line[] {
+  const requests = requestLines(range, headline.at(-1)?.about?.request);
   const history = [
     ...violationLines(range),
     leadersLine(range),
     ...electionLines(range, options.electionsFrom ?? (range.summary.commands[0] ?? range.from + 1) - 1),
-    ...requestLines(range, headline.at(-1)?.about?.request),
+    ...(options.omitsTimes ? requests : [...outageLines(range), ...withLatencies(range, requests)]),
     ...returnLines(range),
   ];
   const present = [...faultLines(range), ...nowLines(range, headline, options.omitsLiveness === true)];
@@ -113,6 +119,32 @@ function electionLines({ run, summary }: Range, from: FrameNumber): readonly Lin
       : [{ type: 'several-campaigned', nodes: nodesOf(campaigns), count }];
   const claims = found(...each, failedTerms.length > 0 && campaigns.length > 1 && { type: 'failed-terms', terms: failedTerms });
   return [{ subject: 'elections', claims, step: Math.max(...campaigns.map(({ frame }) => frame)), rank: 'elections' }];
+}
+
+function outageLines({ run, from, to }: Range): readonly Line[] {
+  const outages = outagesBetween(run, from, to);
+  return outages.length === 0
+    ? []
+    : [{ subject: 'outage', claims: [outagesClaim(outages)], step: outages.at(-1)?.end ?? to, rank: 'changes' }];
+}
+
+/** Ends the line of each request, and that of the steady writes, with its latency. The causes follow only where they are news. */
+function withLatencies(range: Range, lines: readonly Line[]): readonly Line[] {
+  const slowest = requestTime(range);
+  const latencyOf = (subject: Line['subject']): Candidate => {
+    if (subject === 'steady') {
+      const write = typicalWrite(range, range.to);
+      const typical = write && writesTake(range, write);
+      return steadyTime(range) ?? (typical && { ...typical, shares: [] });
+    }
+    const request = range.summary.requests.find((each) => each === subject);
+    const time = request?.answered?.latency ?? 0;
+    if (request === undefined || time === 0) return undefined;
+    return slowest?.type === 'took' && slowest.request === request && slowest.shares.length > 0
+      ? slowest
+      : { type: 'fate-took', request, time, covers: [`time ${request.frame}`] };
+  };
+  return lines.map((line) => ({ ...line, claims: found(...line.claims, latencyOf(line.subject)) }));
 }
 
 /** `named` is the request of the headline. */

@@ -1,4 +1,5 @@
 /** Finds what an outcome can say: the consequences of the latest command, or what has survived it. */
+
 import type { FrameNumber } from '#sim';
 import { mainViolation } from '../../step/harm.ts';
 import { lastChangeOf, type RequestFate } from '../../summary/facts.ts';
@@ -14,6 +15,7 @@ import { campaigningOutsiders } from './members.ts';
 import { currentLeadership, hasRunningLeader, isBrief, latestCommand, MANY, type Range, winsAfter } from './range.ts';
 import { coverOfRequests, refusalBeforeWin, resultOf, withoutRepeatedChanges } from './requests.ts';
 import { coverOfState, stateClaims, statement } from './state.ts';
+import { steadyTime } from './time.ts';
 
 interface Scope extends Range {
   readonly requests: readonly RequestFate[];
@@ -28,7 +30,7 @@ export function outcomeFindings(range: Range, options: LineOptions): Findings {
     claims: found(...(isBrief(range) ? [] : history(scope)), impasse, withRole('state', presentState(range))),
     changes: range.state?.isInterim ? found(campaigningOutsiders(range.run, range.to)) : changesOf(range),
     oldNews: premiseOf(range),
-    explain: (headline) => mostTellingLines(range, headline, linesOf(range, headline, options)),
+    explain: (headline) => mostTellingLines(range, headline, linesOf(range, headline, { ...options, omitsTimes: true })),
   };
 }
 
@@ -51,6 +53,7 @@ function history(scope: Scope): readonly Claim[] {
   const returned = summary.returns.some((each) => each.frame === since) ? returnsOf(scope)[0] : undefined;
   const kept = requests.findLast((fate) => fate.kind.type !== 'read' && hasSucceeded(statusOf(fate, frame)));
   const latest = requests.findLast((fate) => lastChangeOf(fate) >= since);
+  const pace = steadyTime(scope);
   const hasStayed = !isLeaderless && leader === undefined && currentLeadership(scope) !== undefined;
   return found(
     harm(scope),
@@ -59,6 +62,7 @@ function history(scope: Scope): readonly Claim[] {
     withRole('return', returned),
     returned === undefined && kept && hasTakenEffect(kept) && withRole('kept-write', keptWrite(scope, kept)),
     hasStayed && latest && withRole('request', resultOf(scope, latest)),
+    hasStayed && pace?.isPoint === true && withRole('pace', pace),
     ...stayingLeader(scope),
   );
 }

@@ -26,7 +26,7 @@ function awaitedNewcomer({ run, from }: Range, request: RequestFate): Candidate 
   const [newcomer = 0, leader = 0] = [node, appended.node].map((id) => nodeOf(nodes, id)?.commit);
   const time = end - start;
   return isAdded && newcomer < leader && time > 3 * roundTripOf(run.setup())
-    ? { type: 'awaited-newcomer', request, node, time }
+    ? { type: 'awaited-newcomer', request, node, time, covers: [`time ${request.frame}`] }
     : undefined;
 }
 

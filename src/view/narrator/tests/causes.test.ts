@@ -75,11 +75,11 @@ test('a leader that wins again keeps the sentence about its step-down', () => {
 test.each([
   ['a write', [slowDisk(400_000, 3), write(7)], /Node 3 committed x=7/],
   ['a write whose client gives up', [slowDisk(2_000_000, 3), write(7)], /The client that sent x=7 got no response/],
-  ['steady writes', [writeEvery(50_000), slowDisk(400_000, 3)], /A majority voted/],
+  ['steady writes', [writeEvery(50_000), slowDisk(400_000, 3)], /ms while the leader waited for its disk/],
 ])('a slow disk is named when %s makes the leader wait for it', (_, moves, second) => {
-  const { reason } = lastResult({}, ...moves);
+  const { reason, furtherNews } = lastResult({}, ...moves);
   expect(reason).toMatch(/^Node \d timed out: node 3’s slow disk stalled its heartbeats\./);
-  expect(reason).toMatch(second);
+  expect(`${reason} ${furtherNews}`).toMatch(second);
 });
 
 test('a write that is lost with its leader begins with that leader’s stop', () => {

@@ -125,8 +125,8 @@ test('a majority that was lost and regained replaces “led throughout”', () =
   run.give({ type: 'crash', node: 2 }, { type: 'crash', node: 3 }).wait(2_000_000);
   const lost = run.world.head.number;
   run.give({ type: 'restart', node: 2 }).wait(100_000);
-  expect(outcomeOf(run, from).headline.text).toMatch(/^No majority was available for 2(\.\d)? s\.$/);
-  expect(outcomeOf(run, lost).headline.text).toBe('Node 1 can reach a majority again.');
+  expect(outcomeOf(run, from).headline.text).toMatch(/^The outage lasted 2(\.\d)? s, all of it without a majority\.$/);
+  expect(outcomeOf(run, lost).headline.text).toBe(outcomeOf(run, from).headline.text);
 });
 
 test('the picture points at the nodes of a plain headline', () => {

@@ -32,7 +32,7 @@ describe.each([{}, PAPER])('%o', (options) => {
     expect(linesAtOutcome(led(options).write('7')).slice(0, 3)).toEqual([
       'Node 1 led throughout, and x=7 is committed.',
       'Leaders: Node 1 (term 1).',
-      'put x=7: Committed by node 1, and acknowledged.',
+      expect.stringMatching(/^put x=7: Committed by node 1, and acknowledged\. The response came after 2\d ms\.$/),
     ]);
   });
 
@@ -45,8 +45,9 @@ describe.each([{}, PAPER])('%o', (options) => {
     expect(linesAtOutcome(run.write('8'))).toEqual([
       'x=8 is committed, and x=7 is not committed.',
       `Leaders: Node 1 (term 1), then node ${successor} (term 2).`,
+      expect.stringMatching(/^Outage: The outage lasted 2\d\d ms: \d+ ms waiting for a timeout/),
       'put x=7: Only on nodes 1 and 2, and can never commit. The client got no response before its timeout.',
-      `put x=8: Committed by node ${successor}, and acknowledged.`,
+      expect.stringContaining(`put x=8: Committed by node ${successor}, and acknowledged. The response came after`),
       'Faults: Partition 1, 2 | 3, 4, 5.',
       `Now: Node 1 is a stale leader, still in term 1. Node ${successor} can commit. To make the old leader step down, heal the network. That discards x=7.`,
     ]);
@@ -234,7 +235,9 @@ test('a step over steady writes counts them', () => {
 });
 
 test('a write at a follower says where it was sent', () => {
-  expect(linesAtOutcome(led().write('7', 3))).toContain('put x=7: Sent to node 3. Committed by node 1, and acknowledged.');
+  expect(linesAtOutcome(led().write('7', 3))).toContainEqual(
+    expect.stringContaining('put x=7: Sent to node 3. Committed by node 1, and acknowledged. The response came after 4'),
+  );
 });
 
 test('a node that a failed flush has stopped gets Restart', () => {

@@ -47,7 +47,11 @@ describe('a read at a replaced leader', () => {
     ['another key was written', { type: 'put', key: 'y', value: '8' }],
     ['the same value was written again', { type: 'put', key: 'x', value: '7' }],
   ])('is not stale if %s', (_, op) => {
-    expect(readAfter(op)).toEqual(['Node 1 served a read at the outdated index 2.', 'get x: Sent to node 1, and returned 7.', 'done']);
+    expect(readAfter(op)).toEqual([
+      'Node 1 served a read at the outdated index 2.',
+      'get x: Sent to node 1, and returned 7. The response came after 26 ms.',
+      'done',
+    ]);
   });
 
   test.each([
@@ -57,7 +61,7 @@ describe('a read at a replaced leader', () => {
   ])('is stale if %s', (_, op, commands) => {
     expect(readAfter(op, ...commands)).toEqual([
       'A read returned a stale value at node 1.',
-      'get x: Sent to node 1, and returned the stale value 7.',
+      'get x: Sent to node 1, and returned the stale value 7. The response came after 26 ms.',
       'stale',
     ]);
   });
@@ -74,7 +78,9 @@ test('writes that differ only in the last letter of a long key or value have dif
   const names = pairs.map((pair) => pair.join('='));
   const lines = linesAtOutcome(run);
   expect(lines[0]).toBe(`Node 1 led throughout, and ${names[2]} is committed.`);
-  expect(lines).toEqual(expect.arrayContaining(names.map((name) => `put ${name}: Committed by node 1, and acknowledged.`)));
+  expect(lines).toEqual(
+    expect.arrayContaining(names.map((name) => expect.stringContaining(`put ${name}: Committed by node 1, and acknowledged.`))),
+  );
   expect(clientMarks(run)[0].describe(EN)).toContain(names[2]);
 });
 

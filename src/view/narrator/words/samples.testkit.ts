@@ -57,6 +57,7 @@ const COMMON = {
   ...{ copies: [HALF], reached: [HALF], running: [HALF], absences: [{ cause: 'down', nodes: [4] }] },
 };
 
+const share = (kind, length, ...places) => ({ kind, length, places });
 const each = (name, values) => values.map((value) => ({ [name]: value }));
 const both = (name) => each(name, [false, true]);
 const LAGS = [
@@ -221,6 +222,28 @@ const VARIANTS = {
   remedy: ['commit', 'stepDown', 'catchUp'].map((goal) => ({ goal, repair: { restart: [2], resume: [], heals: true } })),
   leadership: each('leadership', LEADERS),
   status: each('status', ['running', 'paused', 'down', 'stopped']),
+  took: [[], [share('network', 1_190_000, [1, 2])], [share('disk', 700_000, [1]), share('network', 400_000, [1, 2], [1, 3])]].map(
+    (shares) => ({ shares }),
+  ),
+  'writes-take': [
+    { time: 22_400, shares: [], isUnchanged: true },
+    { time: 3_640, shares: [share('disk', 2_650, [2], [3]), share('apply', 990, [1])] },
+    { time: 80_000, before: 22_000, shares: [share('paused', 80_000, [1])] },
+    { time: 90_000, shares: [share('unsent', 50_000, [2]), share('outage', 30_000)] },
+    { time: 90_000, shares: [share('retry', 50_000), share('waiting', 30_000)] },
+  ],
+  outages: [
+    { count: 0, time: 0, shares: [], isOver: true },
+    {
+      count: 1,
+      time: 211_000,
+      shares: [share('timeout', 163_600), share('election', 24_700), share('first-commit', 22_700)],
+      isOver: true,
+    },
+    { count: 1, shares: [share('no-majority', 1_200_000)], isOver: false },
+    { count: 2, shares: [share('stall', 800_000), share('transfer', 380_000), share('election', 20_000)], isOver: true },
+  ],
+  'slow-voters': [{ areNeeded: false }, { areNeeded: true }, { areNeeded: true, nodes: [2] }, { areNeeded: true, nodes: [2, 3, 4] }],
   'first-attempt': both('wasRetried'),
   'not-requested': both('isRepeat'),
   'refused-before-win': [undefined, 2].map((term) => ({ term, refusal: { ...COMMITTED, verdict: 'refused' } })),

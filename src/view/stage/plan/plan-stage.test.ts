@@ -36,9 +36,7 @@ test.each(Object.entries(SIZES))('on a %s, fewer members, a panel and the divide
     const whole = contentAt(size, [ids]);
     expect(formOf({ ...whole, sides: [ids.slice(0, 3)] }), `${count} nodes`).toBe(formOf(whole));
     for (const sides of [[ids], ...ids.slice(1).map((id) => [ids.slice(0, id - 1), ids.slice(id - 1)])]) {
-      const forms = [{}, { hasPanel: true }, { chosenShare: 30 }, { hasStatus: true }].map((other) =>
-        formOf({ ...whole, sides, ...other }),
-      );
+      const forms = [{}, { hasPanel: true }, { chosenShare: 30 }].map((other) => formOf({ ...whole, sides, ...other }));
       expect(new Set(forms).size, sides.join(' | ')).toBe(1);
     }
   }
@@ -46,14 +44,6 @@ test.each(Object.entries(SIZES))('on a %s, fewer members, a panel and the divide
 
 test.each(Object.entries(SIZES))('on a %s, three and two nodes have a ring each', (_, size) => {
   expect(formOf(contentAt(size, [range(1, 3), range(4, 5)]))).toBe('ring');
-});
-
-test('the count of writes moves no node of a partition', () => {
-  const divided = contentAt(SIZES.laptop, [
-    [1, 4],
-    [2, 3, 5],
-  ]);
-  expect(planStage({ ...divided, hasStatus: true }).layout.places).toEqual(planStage(divided).layout.places);
 });
 
 test('on a laptop, a panel is a column of the whole height, and the logs keep theirs', () => {

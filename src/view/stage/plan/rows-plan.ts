@@ -1,6 +1,6 @@
 /** Arranges a stage without a ring. Each node is the head of its log's row, with its messages on the left and its words on the right. */
 import { sum } from 'd3';
-import { INDEX_ROW, STATUS_LINE, TALLY_LINE } from '../../log/geometry.ts';
+import { INDEX_ROW, TALLY_LINE } from '../../log/geometry.ts';
 import { type Box, plainLayout, type RowColumns, type StageLayout } from '../layout.ts';
 import { type Detail, NODE_SIZE } from '../node-size.ts';
 import type { Size } from '../space.ts';
@@ -65,7 +65,7 @@ export function rowsPlan(content: StageContent): StagePlan {
 
 /** `isTight`: heads touch, and a band with a heading has no line for tallies. A lone node needs that room for its requests. */
 function stackRows(content: StageContent, isTight: boolean): StagePlan {
-  const { sides, place, hasNodes, hasLogs, hasStatus } = content;
+  const { sides, place, hasNodes, hasLogs } = content;
   const { rows: whole, panel, diagram } = rowAreas(content);
   const tally = tallyUnderRows(content, whole);
   const box = { ...whole, bottom: tally?.top ?? whole.bottom };
@@ -73,7 +73,7 @@ function stackRows(content: StageContent, isTight: boolean): StagePlan {
   const footOf = (band: Pick<Strip, 'nodes'>): number => (isTight && hasHeading(band) ? 0 : (hasLogs ? TALLY_LINE : 0) + PADDING);
   const demands = sides.map((nodes, i) => {
     const heading = hasHeading({ nodes }) ? HEADING - (isTight ? 2 : 0) : PADDING;
-    const logsHead = i === 0 && hasLogs ? INDEX_ROW + (hasStatus ? STATUS_LINE : 0) : 0;
+    const logsHead = i === 0 && hasLogs ? INDEX_ROW : 0;
     // A heading stands above the heads, beside the indexes.
     const head = hasNodes ? Math.max(heading, logsHead) : heading + logsHead;
     return { nodes, head, fixed: head + footOf({ nodes }), weight: nodes.length };

@@ -3,7 +3,7 @@ import { allowsCommand, readScenarioFile, runScenarioFile } from '#scenario';
 import { leaderOf } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { SettlingRun } from '../../narrator/range/outcome.testkit.ts';
-import { extendRunIndex } from '../../timeline/run-index.ts';
+import { outagesBetween } from '../../summary/index.ts';
 
 const ON = { type: 'write-every', micros: 50_000 };
 const writing = (options) => new SettlingRun(options, 1).give(ON).wait(600_000);
@@ -30,8 +30,8 @@ describe.each([{}, { algorithm: 'paper' }, { asyncStorageWrites: true }])('%o', 
     const run = writing(options);
     const { number } = run.world.head;
     const { head, frames } = run.give({ type: 'crash', node: leaderOf(run.world.head).id }).wait(1_000_000).world;
-    const { from, to } = extendRunIndex(undefined, run.run.frame, head.number, run.run.setup()).lanes.outages.at(-1);
-    expect([from <= number, to > number, frames[to].steady.acknowledged - frames[from].steady.acknowledged]).toEqual([true, true, 1]);
+    const [{ start, end }] = outagesBetween(run.run, 0, head.number);
+    expect([start.frame, frames[end].time - start.time < 400_000]).toEqual([number + 1, true]);
     expect(head.steady).toMatchObject({ lost: 0, stalledSince: undefined });
   });
 });

@@ -1,5 +1,7 @@
 /** Chinese: the words in the marks of a step, and each mark as a sentence. */
+
 import type { Words } from '../catalogue.ts';
+import { duration } from '../duration.ts';
 import type { MARKS_EN } from '../en/marks.ts';
 import { list } from './words.ts';
 
@@ -173,6 +175,7 @@ export const MARKS_ZH: Words<typeof MARKS_EN> = {
     notFound: '不存在',
     stale: (what) => `${what}，旧值`,
     staleAlone: '旧值',
+    timed: (response, latency) => `${response}，${duration(latency)}`,
     lost: '成功，却已丢失',
     lostAlone: '成功却丢失',
     failed: '失败',

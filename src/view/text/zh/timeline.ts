@@ -1,5 +1,7 @@
 /** Chinese: the lanes and the marks of the timeline. */
+
 import type { Words } from '../catalogue.ts';
+import { duration } from '../duration.ts';
 import type { TIMELINE_EN } from '../en/timeline.ts';
 
 export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
@@ -9,6 +11,8 @@ export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
     terms: (range) => `任期 ${range}`,
     won: (term, nodes) => `${term}：节点 ${nodes.join('、')} 当选`,
     failed: (terms) => `${terms}：没有领导者`,
+    afterOutage: (won, length) => `${won}，此前服务中断 ${duration(length)}`,
+    withOutage: (won, length) => `${won}，中断 ${duration(length)}`,
     afterGap: (won, gap) => `${won}，此前 ${gap} 没有领导者`,
     withGap: (won, gap) => `${won}，空档 ${gap}`,
   },
@@ -29,6 +33,7 @@ export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
     timeout: '超时',
     snapshot: '快照',
     fault: '故障',
+    disk: (node, fsync) => `磁盘 ${node}：${duration(fsync)}`,
     split: '分裂',
     pause: '暂停',
     resume: '恢复运行',
@@ -42,7 +47,7 @@ export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
     scene: '一幕',
     breakpoint: '断点',
   },
-  outage: '没有写入得到确认',
+  outage: (length, isOver) => `服务中断：${isOver ? '' : '已持续 '}${duration(length)}`,
   bookmark: (name) => `书签：${name}`,
   breakpoint: '已在断点处暂停',
 };

@@ -1,7 +1,9 @@
 /** Chinese: the Why panel. Each why-not condition has a claim (what must hold) and details (the actual state). */
+
 import type { ProgressState } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { WHY_EN } from '../en/why.ts';
+import { TIME_PARTS_ZH } from './time-parts.ts';
 import { counts, entries, entry, list, logEnd, ms, nodes } from './words.ts';
 
 type Not = Words<typeof WHY_EN>['not'];
@@ -254,6 +256,12 @@ const NOT: Not = {
 };
 
 export const WHY_ZH: Words<typeof WHY_EN> = {
+  time: {
+    request: (request, time) => `请求“${request}”耗时 ${time}`,
+    outage: (time, isOver) => `服务中断${isOver ? '持续了' : '已持续'} ${time}`,
+    message: (from, to) => `用于从节点 ${from} 到节点 ${to} 的消息`,
+    parts: TIME_PARTS_ZH,
+  },
   title: '为什么？',
   notButton: '为什么没有？',
   step: (frame) => `第 ${frame} 步`,

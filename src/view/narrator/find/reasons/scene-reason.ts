@@ -4,6 +4,7 @@
  * Each subject has its own function, which lists the candidates for its two sentences in the order of preference. A candidate says only
  * what the frames prove, and never presents a later event as the effect of an earlier one unless the frames record that cause.
  */
+
 import { isRunning, leaderOf } from '#sim';
 import type { Leadership } from '../../../summary/facts.ts';
 import { hasLostEntries } from '../../../text/claim-parts.ts';
@@ -18,6 +19,7 @@ import { choicesOf, type Reason } from './choices.ts';
 import { countOfVoters, leaderReason, steadyWritesReason, stepDownReason } from './leaders.ts';
 import { noLeaderReason } from './no-leader.ts';
 import { ownResultReason } from './own-result.ts';
+import { paceReason } from './pace.ts';
 import { servedReadReason, unservedReadReason } from './reads.ts';
 import { stalledFollower } from './stalled.ts';
 import { catchUpReason, stateReason } from './states.ts';
@@ -82,6 +84,8 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
         scope,
         headline.flatMap((claim) => (claim.type === 'stayed' ? claim.rivals : claim.type === 'not-elected' ? claim.nodes : [])),
       );
+    case 'pace':
+      return paceReason(scope);
     case 'steady':
       return steadyWritesReason(scope);
     case 'leader-with-writes':
@@ -103,7 +107,7 @@ function changeReason(scope: SceneScope, change: Claim): Reason {
   if ((change.type === 'recovered' || change.covers?.includes('service')) && isRunning(leader)) return countOfVoters(scope, leader);
   const stop = change.type === 'notes' ? change.parts.map(({ subject }) => subject).find((fact) => fact.type === 'Stopped') : undefined;
   if (stop !== undefined && hasLostEntries(stop.failure)) return rule('commit-beyond-log');
-  if (stop === undefined && !change.covers?.includes('no-majority')) return undefined;
+  if (stop === undefined && !change.covers?.includes('outage')) return undefined;
   const reason = unrestReason(scope, { ...change, role: 'leader' }) ?? leaderReason(scope, []);
   // The headline has named the node that has stopped, so the count needs no list of the absent ones.
   return stop === undefined ? reason : choicesOf(reason).slice(-1);

@@ -1,7 +1,6 @@
 /** English: the phrases that the texts about outcomes, scenes and comparisons share. */
 import { listed, capitalized as withCapital } from '#common';
 import type { NodeId } from '#raft';
-import type { VirtualTime } from '#sim';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 
@@ -14,7 +13,6 @@ export const verb = (ids: readonly unknown[], one: string, many: string): string
 export const times = (count: number): string => ['once', 'twice'][count - 1] ?? `${count} times`;
 export const oneOf = (ids: readonly NodeId[]): string =>
   ids.length > MOST_CHOICES ? `one of ${some(ids)}` : ids.map((id) => ref.node(id)).join(' or ');
-export const duration = (micros: VirtualTime): string =>
-  micros < 1_000_000 ? `${Math.round(micros / 1_000)} ms` : `${Math.round(micros / 100_000) / 10} s`;
+export { duration } from '../../duration.ts';
 /** A user's key keeps its case. */
 export const opening = (clause: string): string => clause.replace(/^(?:the|nodes?|entry|one) /, withCapital);

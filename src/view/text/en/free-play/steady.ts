@@ -6,7 +6,4 @@ export const STEADY_EN = {
   faultsOn: 'Random faults are on',
   switched: (millis: number): string => (millis > 0 ? `A client starts to write every ${millis} ms.` : 'The steady client stops.'),
   switchedSo: 'It sends one write at a time to the leader of the highest term, and waits while there is none.',
-  count: (acknowledged: number, isSafe: boolean): string => `Acknowledged writes: ${acknowledged}.${isSafe ? ' Lost: 0.' : ''}`,
-  missed: (acknowledged: number, missed: number): string => `Acknowledged: ${acknowledged}. A leader lacked ${missed}.`,
-  stalled: 'The client is waiting',
 };

@@ -9,7 +9,7 @@ import type { FaultKind } from '../../../summary/facts.ts';
 import { MOST_NAMED_LINKS } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
-import { capitalized, duration, list, verb } from '../free-play/phrases.ts';
+import { capitalized, list, verb } from '../free-play/phrases.ts';
 import { ref } from '../names.ts';
 import { logEnd, some } from '../reasons.ts';
 import { majority, share } from './majorities.ts';
@@ -150,9 +150,6 @@ export const STATE_EN: Clauses<StateFacts> = {
 
   service: ({ service }) => SERVICES[service],
   'serves-again': ({ node }) => `${ref.Node(node)} can reach a majority again`,
-  'time-without-majority': ({ time }) =>
-    time === 0 ? 'A majority was always available' : `No majority was available for ${duration(time)}`,
-  'time-without-commits': ({ time }) => `No leader could commit for ${duration(time)}`,
 
   violated: ({ properties, isExpected }, names) =>
     `Violated: ${list(properties.map(names.property))}${isExpected ? '. Raft does not promise that here' : ''}`,

@@ -10,7 +10,4 @@ export const STEADY_ZH: Words<typeof STEADY_EN> = {
   faultsOn: '随机故障已开启',
   switched: (millis) => (millis > 0 ? `客户端开始每 ${millis} ms 写入一次。` : '客户端停止持续写入。'),
   switchedSo: '它每次向任期最高的领导者发送一个写入，没有领导者时则等待。',
-  count: (acknowledged, isSafe) => `已确认的写入：${acknowledged}。${isSafe ? '丢失：0。' : ''}`,
-  missed: (acknowledged, missed) => `已确认：${acknowledged}。领导者缺少 ${missed} 次。`,
-  stalled: '客户端正在等待',
 };

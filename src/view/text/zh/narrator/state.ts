@@ -8,7 +8,6 @@ import type { FaultKind } from '../../../summary/facts.ts';
 import { MOST_NAMED_LINKS } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
-import { duration } from '../free-play/phrases.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 import { logEnd, tight } from '../words.ts';
@@ -142,8 +141,6 @@ export const STATE_ZH: Clauses<StateFacts> = {
 
   service: ({ service }) => SERVICES[service],
   'serves-again': ({ node }) => `${ref.node(node)} 又能联系到多数派了`,
-  'time-without-majority': ({ time }) => (time === 0 ? '始终有可用的多数派' : `有 ${duration(time)} 没有可用的多数派`),
-  'time-without-commits': ({ time }) => `有 ${duration(time)} 没有领导者能够提交`,
 
   violated: ({ properties, isExpected }, names) =>
     `已违反：${properties.map(names.property).join('、')}${isExpected ? '。Raft 在这种情况下不作此保证' : ''}`,
