@@ -3,7 +3,7 @@
 import { sampleOf, sampleSize } from '#testkit/sample';
 import { movedBetween, readPlaces } from '#testkit/ui/stage/fit/places';
 import { ClusterPage } from './support/cluster-page.ts';
-import { presenter } from './support/controls.ts';
+import { presenter, transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const SCREENS = [
@@ -63,11 +63,11 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       test.slow();
       const cluster = new ClusterPage(page);
       await cluster.open(`#calm-election?step=60${parameters}`, 'learn');
+      await cluster.stayPaused();
       expect(await movesDuring(page, [() => cluster.choose('client', 'Steady writes')], new RegExp(`^(${COMMANDS})`))).toEqual([]);
       const switchOn = async () => {
         await cluster.choose('faults', 'Random faults');
-        // In Present, these switches do not start playback.
-        if (name === 'a projector') await presenter(page).play.click();
+        await (name === 'a projector' ? presenter(page) : transport(page)).play.click();
         await expect(page.locator('[data-lane="faults"] [data-look]').first()).toBeAttached({ timeout: 120_000 });
         await page.keyboard.press('Space');
       };
@@ -93,7 +93,7 @@ for (const viewport of PROJECTORS) {
     await expect(cluster.node(1)).toBeVisible();
     await page.waitForLoadState('networkidle');
     await expect(page.getByRole('grid')).toHaveCount(0);
-    const inputs = ['2', 'k', 'ArrowRight', () => cluster.choose('client', 'Steady writes'), 'Shift+M', '3', 't'];
+    const inputs = ['2', 'k', 'ArrowRight', 'Shift+M', '3', 't'];
     expect(await movesDuring(page, inputs, /^(node|button (Write a value|Faults))/)).toEqual([]);
     const startDrawing = () => cluster.choose('partition', 'Draw a partition or cut links');
     expect(await movesDuring(page, [startDrawing, () => cluster.button('Done').click()], /^node/)).toEqual([]);

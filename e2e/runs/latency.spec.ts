@@ -1,9 +1,9 @@
 /** Latencies and outages in the page: the chart, Why?, the Text view, and a question that must not be given away. */
 
 import { encodeLink, readScenarioFile, runScenarioFile } from '#scenario';
-import { encodeLessonLink } from '../src/scenario/link/lesson-link.ts';
-import { ClusterPage } from './support/cluster-page.ts';
-import { expect, test } from './support/test.ts';
+import { encodeLessonLink } from '../../src/scenario/link/lesson-link.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, test } from '../support/test.ts';
 
 const strip = (page) => page.locator('[data-part="run-status"]');
 const chart = (page) => page.locator('[data-part="writes-chart"]');
@@ -51,7 +51,7 @@ test('while a question is open, neither the chart nor the client’s mark gives 
   await expect(strip(page)).toContainText('Acknowledged');
   await expect(picture).toContainText('→ ok');
   await expect(picture).not.toContainText(/\d ms/);
-  await page.getByText('A round trip').click();
+  await page.getByRole('button', { name: 'A round trip' }).click();
   await expect(chart(page)).toBeVisible();
   await expect(strip(page)).toContainText('Latency');
 });
