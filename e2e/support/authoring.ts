@@ -90,7 +90,10 @@ export async function authorElectionLesson(page: Page): Promise<string> {
   const cluster = new ClusterPage(page);
   await startDraft(page, /etcd’s Raft/, ELECTION_LESSON.title);
   await addScene(page, 'Five followers', 'Compare the election timers.');
-  await askOffered(page, /^Which node will be the next leader\?/);
+  await pickQuestion(page, /^Which node will be the next leader\?/);
+  await click(createPanel(page), 'Keep them');
+  await click(createPanel(page), 'Done');
+  await cluster.settled();
   await cluster.button(/^Crash the leader/).click();
   await transport(page).pause.click();
   await cluster.settled();

@@ -9,8 +9,8 @@ const DRAFTS = [
 ];
 
 test('a copy records the draft that has its text, whatever its line ends', () => {
-  expect(draftWithText(DRAFTS, textOf('Logs', 3).replaceAll('\n', '\r\n'))).toBe('c');
-  expect(draftWithText(DRAFTS, textOf('Logs'))).toBeUndefined();
+  expect(draftWithText(DRAFTS, textOf('Logs', 3).replaceAll('\n', '\r\n'))).toBe('draft/c');
+  expect(draftWithText(DRAFTS, textOf('Logs'))).toBe('draft/');
 });
 
 test.each([
@@ -20,6 +20,9 @@ test.each([
   ['a current copy', textOf('Votes', 2), undefined, 'a current'],
   ['a title that two drafts have', textOf('Logs'), undefined, undefined],
   ['the same title with an id', textOf('Logs'), 'c', 'c outdated'],
+  ['a new copy of a renamed draft', textOf('Elections'), 'draft/a', 'a outdated'],
+  ['a new copy without a draft, whose title a draft has', textOf('Votes'), 'draft/', undefined],
+  ['a new copy of a deleted draft, whose title another draft has', textOf('Votes'), 'draft/x', undefined],
   ['another lesson', textOf('Reads'), undefined, undefined],
 ])('%s', (_what, source, draft, found) => {
   const [lesson] = lessonsOf(DRAFTS, [{ source, draft }]);

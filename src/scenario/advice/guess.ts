@@ -134,7 +134,7 @@ export class Guesser {
     if (command !== undefined) return command;
     const [awaited] = match('(wait( until| for| till)?|await|(run|play) until) <any>', text, this.#context) ?? [];
     if (awaited !== undefined) return this.#withMoment(`when ${awaited}`, 'wait');
-    const [, head, condition, tail] = /^((?:fail|choice) "[^"]*" if |ask "[^"]*": )([^:]+)(.*)$/.exec(text) ?? [];
+    const [, head, condition, tail] = /^((?:fail|choice) "[^"]*" if |ask (?:with text )?"[^"]*": )([^:]+)(.*)$/.exec(text) ?? [];
     const inner = mapLines(this.#condition(condition), (line) => `${head}${line}${tail}`);
     if (inner?.lines.length === 1) return this.#firstValid([inner]);
     const several = allOf(text.split(BETWEEN_ACTIONS), (part) => this.#action(part));

@@ -65,7 +65,7 @@ test('scenes and questions are written in the order of time', () => {
   let source = add(EMPTY, { ...at(80), view: { name: 'logs' } }, { name: 'Late', note: '' });
   source = add(add(source, at(5), { name: 'Start', note: 'Five nodes.' }), at(5), winner, 60);
   expect(source).toBe(`${EMPTY}steps:
-  step 5: scene "Start": Five nodes.
+  step 5: scene ""
   ask "Who?": n == leader
   step 60: scene "": Node 3.
   view logs

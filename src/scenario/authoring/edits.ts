@@ -17,6 +17,8 @@ export interface Position {
 interface Edited {
   readonly outline: Outline;
   readonly scene: number;
+  /** The title and the note that a question has taken from its scene. */
+  readonly cleared?: Pick<CardText, 'name' | 'note'>;
 }
 
 /** Returns the rows that replace a removed row: a `wait` if its step moves the run, because later steps may count from it. */
@@ -85,12 +87,18 @@ export function withRun(outline: Outline, scenario: Scenario, common: FrameNumbe
 /** `region` steps do not move the run, and the scenes that stay may need them. */
 const isRegionStep = ({ step }: Row): boolean => step?.action.type === 'region' && step.moment.type === 'now';
 
-/** Adds a card in the order of time. `answerFrame`: where its question is answered. A question joins a lone scene at the same frame. */
+/**
+ * Adds a card in the order of time. `answerFrame`: where its question is answered. A question joins a lone scene at the same frame,
+ * and replaces that scene's title and note, which could answer it.
+ */
 export function addCard(outline: Outline, position: Position, text: CardText, answerFrame = position.frame): Edited {
-  const { rows, start } = withStepsSection(outline.rows);
   const { name, note, question, explanation = '' } = text;
-  const groups = groupsOf(rows);
-  const lone = question && groups.find(([first, second]) => first?.frame === position.frame && first.isMovable && !second)?.[0];
+  const loneIn = (all: readonly Row[]): Scene | undefined =>
+    question && groupsOf(all).find(([first, second]) => first?.frame === position.frame && first.isMovable && !second)?.[0];
+  const joined = loneIn(outline.rows);
+  const cleared = joined && (joined.name || joined.note) && { cleared: { name: joined.name, note: joined.note } };
+  const { rows, start } = withStepsSection(joined ? withSceneText(outline.rows, joined, name, note) : outline.rows);
+  const lone = loneIn(rows);
   const scene: Scene = { ...(lone ?? { ...position, name, note, isMovable: true }), ...(question && { question }) };
   const answer: Scene = { ...position, view: scene.view, frame: answerFrame, name: '', note: explanation, isMovable: true };
   const added: Row[] = [
@@ -102,7 +110,7 @@ export function addCard(outline: Outline, position: Position, text: CardText, an
   // A `point` step after the scene must stay before the answer.
   const after = lone ? Math.max(index, rows.findLastIndex((row) => row.scene === lone) + 1) : index;
   const all = (lone ? replaceScene(rows, lone, scene) : rows).toSpliced(after, 0, ...added);
-  return { outline: { ...outline, rows: all }, scene: scenesIn(all).indexOf(scene) };
+  return { outline: { ...outline, rows: all }, scene: scenesIn(all).indexOf(scene), ...cleared };
 }
 
 /** The index after the last row that happens by `frame`, but never within a group of scenes. */

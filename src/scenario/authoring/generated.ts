@@ -178,12 +178,14 @@ export interface Reviewed {
 
 /** `run` must be the run of `file`. */
 export function reviewQuestions(file: ScenarioFile, run: FileRun, language: string): Reviewed {
-  const scenes: { readonly line: number; ask?: Ask; askLine?: number }[] = [];
-  for (const { line, action } of file.steps) {
-    if (action.type === 'beat') scenes.push({ line });
+  const scenes: { readonly line: number; readonly isBare: boolean; ask?: Ask & { keepsText?: boolean }; askLine?: number }[] = [];
+  for (const { line, moment, action } of file.steps) {
+    // The editor answers a question with an unnamed scene at a numbered step.
+    if (action.type === 'beat') scenes.push({ line, isBare: action.name === '' && moment.type === 'step' });
     if (action.type === 'ask') Object.assign(scenes.at(-1) ?? {}, { ask: action, askLine: line });
   }
   const misfits: RunTrouble[] = [];
+  const offered = new Set<number>();
   const steps = run.steps.map((step, at) => {
     const { ask, askLine = 1 } = scenes[at - 1] ?? {};
     const { question, region = 1 } = run.steps[at - 1] ?? {};
@@ -196,11 +198,18 @@ export function reviewQuestions(file: ScenarioFile, run: FileRun, language: stri
         step.note,
         language === 'zh' ? 'zh' : 'en',
       );
+    if (reviewed && scenes[at]?.isBare && !ask?.keepsText) offered.add(at - 1);
     if (reviewed?.fits === false) misfits.push({ line: askLine, code: 'stale-question', frame: step.frame, found: '' });
     if (reviewed === undefined && step.note.includes(EXPLANATION) && run.trouble === undefined)
       misfits.push({ line: scenes[at]?.line ?? 1, code: 'no-explanation', frame: step.frame, found: EXPLANATION });
     const note = reviewed?.note ?? (step.note.includes(EXPLANATION) ? step.note.replaceAll(EXPLANATION, '').trim() : step.note);
     return note === step.note ? step : { ...step, note };
   });
-  return { steps, misfits };
+  return { steps: steps.map((step, at) => (offered.has(at) && standsAlone(run, at) ? { ...step, mayTellAnswer: true } : step)), misfits };
+}
+
+/** True if no command is given between a scene and the answer to its question. Otherwise the scene's text may have to announce it. */
+function standsAlone({ steps, scenario }: FileRun, at: number): boolean {
+  const [from = 0, to = 0] = [steps[at]?.frame, steps[at + 1]?.frame];
+  return !scenario.acts.some(({ after }) => after >= from && after < to);
 }

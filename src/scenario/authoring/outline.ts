@@ -19,6 +19,8 @@ export interface ChoiceText {
 
 export interface QuestionText {
   readonly text: string;
+  /** The author has chosen to show the scene's title and note beside the question. */
+  readonly keepsText?: boolean;
   /** Present if the question is answered by clicking a node, or by deciding for one. */
   readonly condition?: string;
   readonly choices: readonly ChoiceText[];
@@ -45,6 +47,8 @@ export interface Scene {
   readonly question?: QuestionText;
   /** The question with its answer, as the run gave it. */
   readonly played?: Question;
+  /** Where answers are hidden, the scene's text is omitted. */
+  readonly mayTellAnswer?: true | undefined;
   /** False if the scene depends on the commands that follow it, so that it cannot move. */
   readonly isMovable: boolean;
 }
@@ -130,14 +134,26 @@ function scenesOf(file: ScenarioFile, run: FileRun, openingView: StageView): rea
     if (action.type === 'beat') index += 1;
     if (action.type !== 'ask') continue;
     const choices = action.choices.map(({ text, rule, reply }) => ({ text, rule, reply }));
-    questions.set(index, { text: action.question, ...(action.condition !== '' && { condition: action.condition }), choices });
+    const { question: text, condition, keepsText } = action;
+    questions.set(index, { text, ...(keepsText && { keepsText }), ...(condition !== '' && { condition }), choices });
   }
   const written = file.steps.flatMap(({ action }) => (action.type === 'beat' ? [action] : []));
-  return run.steps.map(({ frame, note: shownNote, view = openingView, region = 1, question: played, you, inside }, i) => {
+  return run.steps.map(({ frame, note: shownNote, view = openingView, region = 1, question: played, you, inside, mayTellAnswer }, i) => {
     const question = questions.get(i);
     const { name = '', note = '' } = written[i] ?? {};
     const isMovable = you === undefined && inside === undefined && (played?.frame ?? frame) === frame;
-    return { frame, name, note, shownNote, view, region, isMovable, ...(question && { question }), ...(played && { played }) };
+    return {
+      frame,
+      name,
+      note,
+      shownNote,
+      view,
+      region,
+      isMovable,
+      ...(mayTellAnswer && { mayTellAnswer }),
+      ...(question && { question }),
+      ...(played && { played }),
+    };
   });
 }
 

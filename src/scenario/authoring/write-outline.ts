@@ -20,8 +20,8 @@ export function sceneWords({ name, note }: Pick<Scene, 'name' | 'note'>, keyword
   return `${keyword} ${quoted(name)}${afterColon(note)}`;
 }
 
-export function questionLines({ text, condition, choices }: QuestionText): readonly string[] {
-  const ask = `ask ${quoted(text)}${condition === undefined ? '' : `: ${condition}`}`;
+export function questionLines({ text, keepsText, condition, choices }: QuestionText): readonly string[] {
+  const ask = `ask ${keepsText ? 'with text ' : ''}${quoted(text)}${condition === undefined ? '' : `: ${condition}`}`;
   const nameOf = (choice: string): string => (condition === undefined ? `${quoted(choice)} ` : '');
   return [ask, ...choices.map((choice) => `choice ${nameOf(choice.text)}${choice.rule}${afterColon(choice.reply)}`)];
 }

@@ -6,7 +6,7 @@
  * A wrong value blocks the submit buttons of the field's `<form>`, or of the nearest element with `data-number-form`.
  */
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useId, useLayoutEffect, useState } from 'react';
-import { createPortal } from 'react-dom';
+import { createPortal, flushSync } from 'react-dom';
 import { type NumberRange, readNumber } from '#common';
 import { useWords } from '../feature-text.ts';
 import styles from './number-input.module.css';
@@ -57,6 +57,12 @@ export function NumberInput({ name, value, range, reason, onChange, onClear, ...
     const enterOutside = ({ target }: Event): void => void (target !== input && enter());
     document.addEventListener('pointerdown', enterOutside, true);
     return () => document.removeEventListener('pointerdown', enterOutside, true);
+  });
+  // A reload does not take the focus either, and leaves no time for a later render.
+  useEffect(() => {
+    const enterNow = (): void => flushSync(enter);
+    addEventListener('pagehide', enterNow);
+    return () => removeEventListener('pagehide', enterNow);
   });
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') enter();

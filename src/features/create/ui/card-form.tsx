@@ -22,10 +22,15 @@ import { problemOf, validPart } from './card-problems.ts';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
 import { PlainQuestionNote } from './lecture/plain-question-note.tsx';
+import type { SceneText } from './scene-text.ts';
 import { TextField } from './text-field.tsx';
 
 interface CardFormProps {
   readonly initial: CardText;
+  /** The text that the scene lost when it got its question. */
+  readonly cleared: SceneText | undefined;
+  /** Where answers are hidden, the scene's text is omitted. */
+  readonly isTextOmitted: boolean;
   /** The rules of the choices that are correct in the run. */
   readonly correctRules: readonly string[];
   /** The explanation as students read it. */
@@ -34,7 +39,7 @@ interface CardFormProps {
   readonly onDone: () => void;
 }
 
-export function CardForm({ initial, correctRules, shownExplanation, onChange, onDone }: CardFormProps) {
+export function CardForm({ initial, cleared, isTextOmitted, correctRules, shownExplanation, onChange, onDone }: CardFormProps) {
   const { form: words } = useWords(CREATE_WORDS).create;
   const [card, setCard] = useState(initial);
   const saved = useRef(initial);
@@ -55,6 +60,16 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
     onChange(saved.current);
   };
   const { name, note, question, explanation } = card;
+  /** Text that the author writes or keeps beside a question is meant to be read with it. */
+  const keep = (part: Partial<SceneText>) => change({ ...part, ...(question && { question: { ...question, keepsText: true } }) });
+  const [isRestored, setRestored] = useState(false);
+  const restore = () => {
+    setRestored(true);
+    keep({ ...cleared });
+  };
+  const isUnreviewed = isTextOmitted && !question?.keepsText && name + note !== '';
+  const changeText = isUnreviewed ? change : keep;
+  const isUntouched = name === initial.name && note === initial.note;
   const problem = problemOf(card);
   useUnsavedInput(problem !== undefined);
   return (
@@ -67,6 +82,18 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
         onDone();
       }}
     >
+      {cleared !== undefined && isUntouched && !isRestored && (
+        <p className={styles.notice} role="status">
+          {words.cleared(cleared.name || cleared.note)}
+          <Button onClick={restore}>{words.keepCleared}</Button>
+        </p>
+      )}
+      {isUnreviewed && (
+        <p className={styles.notice}>
+          {words.omitted}
+          <Button onClick={() => keep({})}>{words.showOmitted}</Button>
+        </p>
+      )}
       {question && <QuestionFields question={question} correctRules={correctRules} onChange={(changed) => change({ question: changed })} />}
       {explanation !== undefined && (
         <TextField
@@ -78,15 +105,15 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
         />
       )}
       {explanation?.includes(EXPLANATION) && <Note>{words.computed(EXPLANATION, shownExplanation)}</Note>}
-      {(question === undefined || initial.name !== '') && (
-        <TextField label={words.name} value={name} max={BOOKMARK_LENGTH} onChange={(value) => change({ name: value })} />
+      {(question === undefined || initial.name !== '' || isRestored) && (
+        <TextField label={words.name} value={name} max={BOOKMARK_LENGTH} onChange={(value) => changeText({ name: value })} />
       )}
       <TextField
         label={question ? words.intro : words.note}
         value={note}
         max={NOTE_LENGTH}
         isLong
-        onChange={(value) => change({ note: value })}
+        onChange={(value) => changeText({ note: value })}
       />
       <Row className={styles.done}>
         <Button type="submit" disabled={problem !== undefined}>

@@ -6,7 +6,7 @@ import { Demonstration } from '#testkit/view/step/stories';
 import { stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { CREATE_EN } from '../text/en.ts';
-import { fitted, sceneTextAt, withoutSuggestedText } from './scene-text.ts';
+import { fitted, sceneTextAt } from './scene-text.ts';
 import { lessonTemplate } from './templates.ts';
 
 const { run, last } = presetRun('leader-crash');
@@ -45,10 +45,11 @@ test('a scene with the words of its step does not tell its event twice', () => {
   expect([headline.text, event]).toEqual(['Node 2 appends the no-op of term 2.', undefined]);
 });
 
-test('a question removes the suggested text of its scene, and keeps what the author wrote', () => {
-  const outline = withScene({ ...sceneTextAt(run, 116, EN), name: 'Look at node 2' });
-  const cleared = read(writeOutline(withoutSuggestedText(outline, run, 116, EN)));
-  expect(cardsOf(cleared)).toMatchObject([{ name: 'Look at node 2', note: '' }]);
+test('a question clears the text of its scene, whoever wrote it, and hands it back', () => {
+  const text = { name: 'Look at node 2', note: 'It has won.' };
+  const question = { text: 'Who leads?', condition: 'n == leader', choices: [] };
+  const { outline, cleared } = addCard(withScene(text), POSITION, { name: '', note: '', question }, 116);
+  expect([cardsOf(read(writeOutline(outline))), cleared]).toMatchObject([[{ name: '', note: '', question }], text]);
 });
 
 test('a new lesson runs the chosen algorithm', () => {

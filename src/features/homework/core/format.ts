@@ -91,7 +91,7 @@ const ITEM = v.variant('type', [
   v.strictObject({
     type: v.literal('lesson'),
     source: v.pipe(v.string(), v.maxLength(FILE_LIMIT)),
-    /** The id of the author's draft from which the text was copied. */
+    /** The reference to the author's draft from which the text was copied. */
     draft: v.optional(SHORT_TEXT),
     points: POINTS,
   }),

@@ -1,4 +1,4 @@
-/** The two ways in which a student's own result continues the work on another device. */
+/** The ways in which a student continues earlier work: from another device, or from under another name. */
 import { type ReactNode, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
@@ -11,6 +11,7 @@ import styles from './homework.module.css';
 import { grade, openSources, reportInputError } from './opening.ts';
 import { showView } from './route.ts';
 import { useStoredHomework } from './state.ts';
+import { homework } from './stored-homework.ts';
 import { continueWork } from './work.ts';
 
 interface ContinueOfferProps {
@@ -20,7 +21,7 @@ interface ContinueOfferProps {
 
 /** A result that is opened by itself may be the student's own. It does not contain its assignment, which may have to be opened again. */
 function ContinueOffer({ result, assignment }: ContinueOfferProps): ReactNode {
-  const { solve: words, untitled } = useWords(HOMEWORK_WORDS).homework;
+  const { solve: words, notes, untitled } = useWords(HOMEWORK_WORDS).homework;
   const [adopted, setAdopted] = useState<{ readonly isConsistent: boolean }>();
   const isKnown = assignment !== undefined && fingerprintOf(assignment) === result.assignment;
   const resume = (): void => {
@@ -34,7 +35,7 @@ function ContinueOffer({ result, assignment }: ContinueOfferProps): ReactNode {
       <Row>
         <p className={styles.grow} aria-live="polite">
           {adopted === undefined
-            ? words.isYours(result.student, result.title || untitled)
+            ? words.isYours(notes.who(result.name, result.student), result.title || untitled)
             : !isKnown && words.needsAssignment(result.title || untitled)}{' '}
           {adopted?.isConsistent === false && words.keptOwn}
         </p>
@@ -61,6 +62,24 @@ export function OwnResult({ result }: { readonly result: Result }): ReactNode {
         </Button>
       </Row>
     </>
+  );
+}
+
+/** Asks about the answers that were given with the student's id and another name. They may be a classmate's, or precede a correction. */
+export function OtherName({ work, earlier }: { readonly work: Result; readonly earlier: Result }): ReactNode {
+  const { otherName: words } = useWords(HOMEWORK_WORDS).homework.solve;
+  const [isDeclined, setDeclined] = useState(false);
+  if (isDeclined) return null;
+  return (
+    <Box className={styles.section}>
+      <Row>
+        <p className={styles.grow} role="status">
+          {words.question(earlier.student, earlier.name || earlier.student)}
+        </p>
+        <Button onClick={() => homework.rename(earlier, work.name)}>{words.mine}</Button>
+        <Button onClick={() => setDeclined(true)}>{words.notMine}</Button>
+      </Row>
+    </Box>
   );
 }
 

@@ -57,9 +57,10 @@ function printedChoice(language: Language, task: Task & { type: 'choice' }): Pri
   const scene = scenes[position];
   if (scene === undefined) return { ...key, prompt: [words.print.onScreen], options: [] };
   // A question can have an empty scene of its own, after the scene that sets it up.
-  const setUp = scene.isBare
-    ? undefined
-    : scenes.slice(0, position + 1).findLast((each) => each?.frame === scene.frame && (each.name || each.note));
+  const setUp =
+    scene.isBare || scene.mayTellAnswer
+      ? undefined
+      : scenes.slice(0, position + 1).findLast((each) => each?.frame === scene.frame && (each.name || each.note));
   const prompt = [setUp?.note ?? '', question.text, isAboutGivenLogs || question.decision ? '' : words.print.seeLesson].filter(Boolean);
   return { ...key, title: setUp?.name, logs, decision: question.decision, prompt, options: question.choices.map(labelOf) };
 }

@@ -1,4 +1,4 @@
-/** Assignments and answers in the work store. Every value but a student's id is in its versioned file format. */
+/** Assignments and answers in the work store. Every value but a student's id and name is in its versioned file format. */
 import { type Codec, PLAIN_TEXT } from '#page/storage.ts';
 import { type AnyWorkKind, newWorkId, type WorkKind, type WorkStore, workStore } from '#page/work/store.ts';
 import { commandCount, fromCompact } from '#scenario';
@@ -29,11 +29,13 @@ const OWN_PREFIX = `${PREFIX}assignment/`;
 const draftKey = (id: string): string => (id === DEFAULT_ID || id.startsWith(COPY_ID) ? PREFIX : OWN_PREFIX) + id;
 const takenKey = (fingerprint: string): string => `${PREFIX}taken/${fingerprint}`;
 const handedOutKey = (fingerprint: string): string => `${PREFIX}set/${fingerprint}`;
-const resultKey = ({ assignment, student }: ResultId): string => `${PREFIX}work/${assignment}/${studentKey(student)}`;
+const resultKey = (fingerprint: string, owner: string): string => `${PREFIX}work/${fingerprint}/${studentKey(owner)}`;
+/** Two students may type one id, so work belongs to an id and a name. Older work is stored under the id alone. */
+const ownersOf = ({ student, name }: ResultId) => [`${student}/${name}`, student] as const;
 const lastStudentKey = (fingerprint: string): string => `${PREFIX}student/${fingerprint}`;
 const lastOpenedKey = (seed: number | ''): string => `${PREFIX}opened/${seed}`;
 
-type ResultId = Pick<Result, 'assignment' | 'student'>;
+type ResultId = Pick<Result, 'assignment' | 'student' | 'name'>;
 type Solution = Result['solutions'][string];
 
 function documentCodec<T extends HomeworkDocument>(accepts: (document: HomeworkDocument) => document is T): Codec<T> {
@@ -64,7 +66,7 @@ const HANDED_OUT: WorkKind<Assignment> = {
   codec: ASSIGNMENT_CODEC,
   version: ASSIGNMENT_VERSION,
   owns: (key) => key.startsWith(handedOutKey('')),
-  keyOf: (assignment) => handedOutKey(fingerprintOf(assignment)),
+  keysOf: (assignment) => [handedOutKey(fingerprintOf(assignment))],
   merge: (value) => ({ value }),
 };
 
@@ -72,7 +74,7 @@ const HANDED_OUT: WorkKind<Assignment> = {
 const TAKEN: WorkKind<Assignment> = {
   ...HANDED_OUT,
   owns: (key) => key.startsWith(takenKey('')),
-  keyOf: (assignment) => takenKey(fingerprintOf(assignment)),
+  keysOf: (assignment) => [takenKey(fingerprintOf(assignment))],
 };
 
 const LAST_STUDENT: WorkKind<string> = {
@@ -85,7 +87,7 @@ const RESULT: WorkKind<Result> = {
   codec: documentCodec(isResult),
   version: RESULT_VERSION,
   owns: (key) => key.startsWith(`${PREFIX}work/`),
-  keyOf: resultKey,
+  keysOf: (result) => ownersOf(result).map((owner) => resultKey(result.assignment, owner)),
   /** The answer that was saved first counts. A solution gives way only to a shorter one that another tab has just found. */
   merge(existing, incoming, base) {
     const shorter = Object.entries(incoming.solutions).filter(
@@ -121,6 +123,11 @@ export const HOMEWORK_KINDS: readonly AnyWorkKind[] = [DRAFT, HANDED_OUT, RESULT
 function lengthOf(solution: Solution | undefined): number {
   const read = solution && fromCompact(solution.scenario);
   return read?.ok ? commandCount(read.value.acts) : Number.POSITIVE_INFINITY;
+}
+
+/** The earliest results have no name, and then only the id can tell. */
+export function isSameStudent(a: Omit<ResultId, 'assignment'>, b: Omit<ResultId, 'assignment'>): boolean {
+  return studentKey(a.student) === studentKey(b.student) && (a.name === '' || b.name === '' || studentKey(a.name) === studentKey(b.name));
 }
 
 function newAssignment(): Assignment {
@@ -223,7 +230,7 @@ export class StoredHomework {
   }
 
   result(id: ResultId): Result | undefined {
-    return this.#store.read(RESULT, resultKey(id));
+    return this.#store.read(RESULT, resultKey(id.assignment, this.#ownerOf(id)));
   }
 
   /** The results of all students and assignments in this browser. */
@@ -233,7 +240,7 @@ export class StoredHomework {
 
   /** The result of the student who worked on this assignment last. */
   lastResult(fingerprint: string): Result | undefined {
-    return this.result({ assignment: fingerprint, student: this.#store.read(LAST_STUDENT, lastStudentKey(fingerprint)) ?? '' });
+    return this.#store.read(RESULT, resultKey(fingerprint, this.#store.read(LAST_STUDENT, lastStudentKey(fingerprint)) ?? ''));
   }
 
   /** Reads storage again, so that the result has every answer that any tab has saved. `shown` stands in if nothing is stored. */
@@ -254,6 +261,15 @@ export class StoredHomework {
     return Object.entries(incoming.answers).every(([key, answer]) => (answers[key] ?? answer) === answer);
   }
 
+  /** Gives one of `results` another name, and adds what is stored under that name. Its own answers came first, so they count. */
+  rename(earlier: Result, name: string): void {
+    const [key] = this.#store.list(RESULT).find(([, each]) => each === earlier) ?? [];
+    if (key === undefined) return;
+    this.#store.remove(RESULT, key);
+    const renamed = { ...earlier, name };
+    this.#changeResult(renamed, (stored) => RESULT.merge(renamed, stored, renamed).value);
+  }
+
   /** The first answer to a question counts. */
   recordAnswer(shown: Result, key: string, answer: string, hasPremise = false): void {
     this.#changeResult(shown, (result) => {
@@ -272,8 +288,16 @@ export class StoredHomework {
   #changeResult(shown: Result, change: (result: Result) => Result): void {
     const result = change(this.latestResult(shown));
     const lastKey = lastStudentKey(result.assignment);
-    this.#store.write(RESULT, resultKey(result), result);
-    if (this.#store.read(LAST_STUDENT, lastKey) !== result.student) this.#store.write(LAST_STUDENT, lastKey, result.student);
+    const owner = this.#ownerOf(shown);
+    this.#store.write(RESULT, resultKey(result.assignment, owner), result);
+    if (this.#store.read(LAST_STUDENT, lastKey) !== owner) this.#store.write(LAST_STUDENT, lastKey, owner);
+  }
+
+  /** Returns the end of the key under which a student's work is stored. */
+  #ownerOf(id: ResultId): string {
+    const [named, bare] = ownersOf(id);
+    const [current, older] = [named, bare].map((owner) => this.#store.read(RESULT, resultKey(id.assignment, owner)));
+    return current === undefined && older !== undefined && isSameStudent(older, id) ? bare : named;
   }
 }
 

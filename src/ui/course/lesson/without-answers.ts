@@ -1,4 +1,4 @@
-/** Decides what paper without answers shows of a run: the handout, its slides, and a printed assignment. */
+/** Decides what is shown of a run while its answers are hidden: in the handout, its slides, and an assignment. */
 import type { LessonStep } from '#scenario';
 
 export interface PrintedRun {
@@ -15,14 +15,19 @@ export interface PrintedScene extends LessonStep {
   readonly isBare?: true;
 }
 
+/** Removes the title and the note of a scene if they may answer its question. */
+export function withoutTellingText(step: LessonStep): LessonStep {
+  return step.mayTellAnswer ? { ...step, name: '', note: '' } : step;
+}
+
 /**
  * A run ends at the step of its first question, because any later picture, text or question could reveal the answer.
- * The scenes up to that question are whole, and other questions at the same step stay.
+ * The scenes before that question are whole, and other questions at the same step stay.
  */
 export function withoutAnswers(steps: readonly LessonStep[]): PrintedRun {
   const first = steps.findIndex(({ question }) => question !== undefined);
   const scenes = steps.map((step, at): PrintedScene | undefined => {
-    if (first < 0 || at <= first) return step;
+    if (first < 0 || at <= first) return withoutTellingText(step);
     const { frame, question } = step;
     const isAtSameStep = question !== undefined && question.frame === steps[first]?.question?.frame;
     return isAtSameStep ? { frame, question, name: '', note: '', isBare: true } : undefined;

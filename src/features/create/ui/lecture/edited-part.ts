@@ -1,5 +1,6 @@
 /** The part of a lecture from which the lesson editor was opened. The route names the lecture in `for`, and the part's number in `part`. */
 import type { RouteParameters } from '#page/route.ts';
+import { isCopyOf } from '#page/work/lesson-copies.ts';
 import { workStore } from '#page/work/store.ts';
 import { historyOf } from '#ui/kit/editing.ts';
 import { exceededLimit, LECTURE, LECTURE_PREFIX, type Lecture, type Part } from './lecture.ts';
@@ -16,7 +17,9 @@ interface EditedPart {
 export function editedPart({ for: lectureId, part: number, draft }: RouteParameters): EditedPart | undefined {
   const key = LECTURE_PREFIX + lectureId;
   const lecture = lectureId === undefined ? undefined : workStore.read(LECTURE, key);
-  const copies = lecture?.parts.flatMap((part, index) => (part.type === 'own' && part.id === draft ? { key, lecture, index, part } : []));
+  const copies = lecture?.parts.flatMap((part, index) =>
+    part.type === 'own' && draft && isCopyOf({ ...part, draft: part.id }, draft) ? { key, lecture, index, part } : [],
+  );
   // Another tab may have moved the part.
   return copies?.find(({ index }) => index + 1 === Number(number)) ?? copies?.[0];
 }

@@ -17,7 +17,7 @@ export const LECTURE_LIMITS = { parts: 100, title: 80, text: 2_000, characters: 
 export const LECTURE_BYTES = 4 * LECTURE_LIMITS.characters;
 
 /**
- * `own` is a copy of a lesson, and `id` names the draft that had its text, if one did. `course` and `preset` name built-in files. `notes` are for the speaker.
+ * `own` is a copy of a lesson, and `id` is its reference to a draft. `course` and `preset` name built-in files. `notes` are for the speaker.
  * `story` is the id of a rule whose story ends the part. An unknown id is ignored.
  */
 export type Part = { readonly notes?: string; readonly story?: string } & (

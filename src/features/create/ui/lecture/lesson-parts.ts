@@ -8,7 +8,7 @@ export function copiesIn({ parts }: Lecture): readonly (LessonCopy | undefined)[
   return parts.map((part) => (part.type === 'own' ? { source: part.source, draft: part.id } : undefined));
 }
 
-/** Records the draft that has exactly the part's text. Every part passes through here before it is added to a lecture. */
+/** Records the draft that has exactly the part's text, or that none has. Every part passes through here before it is added to a lecture. */
 export function withDraft(part: Part): Part {
-  return part.type === 'own' ? { ...part, id: draftWithText(lessonDrafts.list(), part.source) ?? part.id } : part;
+  return part.type === 'own' ? { ...part, id: draftWithText(lessonDrafts.list(), part.source) } : part;
 }

@@ -2,6 +2,7 @@
 import { navigate } from '#page/route.ts';
 import { newWorkId, workStore } from '#page/work/store.ts';
 import { isLecture, isSameLecture, LECTURE, LECTURE_PREFIX, type Lecture, readLectureFile } from './lecture.ts';
+import { withDraft } from './lesson-parts.ts';
 
 /** Returns the id of a new lecture, or of a stored one that equals it. */
 function storeCopy(lecture: Lecture): string {
@@ -10,8 +11,10 @@ function storeCopy(lecture: Lecture): string {
   return key.slice(LECTURE_PREFIX.length);
 }
 
-export function editCopy(lecture: Lecture): void {
-  navigate({ screen: 'lecture', parameters: { id: storeCopy(lecture) } });
+/** The runs of a built-in lecture are new copies. Those of any other keep their references, because it may be the author's own. */
+export function editCopy(lecture: Lecture, origin: 'built-in' | 'link'): void {
+  const copy = origin === 'built-in' ? { ...lecture, parts: lecture.parts.map(withDraft) } : lecture;
+  navigate({ screen: 'lecture', parameters: { id: storeCopy(copy) } });
 }
 
 /** One lecture opens in the editor, and several in the list of Teach. */

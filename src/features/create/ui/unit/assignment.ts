@@ -2,6 +2,7 @@
  * The unit's homework. Most points are for questions that differ between students. It keeps every question of the first edition, so that
  * answers to those still count. The items are in the order of the chapters that they need, and those on etcd's core come last.
  */
+import { referenceTo } from '#page/work/lesson-copies.ts';
 import { COURSE, RULE_CHANGES } from '#scenario';
 import type { Language } from '#view/text';
 import { CREATE_WORDS } from '../../text/index.ts';
@@ -9,7 +10,12 @@ import { CREATE_WORDS } from '../../text/index.ts';
 /** Returns the text of the assignment's file. Its questions are the same in both languages. */
 export function unitAssignment(language: Language, seed: number): string {
   const generated = (question: string, count: number): object => ({ type: 'logs', question, nodes: 5, count });
-  const builtIn = (id: string, points: number): object => ({ type: 'lesson', source: COURSE.find((item) => item.id === id)?.text, points });
+  const builtIn = (id: string, points: number): object => ({
+    type: 'lesson',
+    source: COURSE.find((item) => item.id === id)?.text,
+    points,
+    draft: referenceTo(),
+  });
   const decisions = (role: string): object => ({ type: 'decisions', role });
   const change = (id: string): object => {
     const { en, zh, outcome } = RULE_CHANGES.find((each) => each.id === id) ?? {};

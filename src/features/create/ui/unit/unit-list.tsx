@@ -54,7 +54,7 @@ function LectureCard({ unit }: { readonly unit: (typeof UNIT_LECTURES)[number] }
       <Button kind="link" onClick={() => navigate(page)}>
         {words.slides}
       </Button>
-      <Button kind="link" onClick={() => editCopy(lecture)}>
+      <Button kind="link" onClick={() => editCopy(lecture, 'built-in')}>
         {lectureWords.editCopy}
       </Button>
     </>
@@ -98,7 +98,7 @@ function LabCard(): ReactNode {
       <Button kind="link" onClick={() => navigate({ screen: 'code', parameters: { exercise: 'own' } })}>
         {words.tryOut}
       </Button>
-      <Button kind="link" onClick={() => editCopy(sheet)}>
+      <Button kind="link" onClick={() => editCopy(sheet, 'built-in')}>
         {create.lecture.editCopy}
       </Button>
     </>
