@@ -1,5 +1,6 @@
 /** Moving through time: steps by kind, breakpoints, bookmarks, branches, speed. */
 
+import { decodeLink, presetScenario } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
 import { dialogs, transport } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
@@ -83,7 +84,7 @@ test('steps of a kind: by keys, in vain, and about an entry', async ({ page }) =
     await cluster.button('Previous violation').click();
     await expect(page.getByRole('alert')).toContainText('No violation before this step.');
     await cluster.button('Next violation').click();
-    await expect(page.getByText('Searching for the next violation …')).toBeVisible();
+    await expect(page.getByText(/^reached \d+/)).toBeVisible();
     await cluster.button('Stop searching').click();
     await cluster.settled();
     await expect(cluster.button('Next violation')).toBeVisible();
@@ -96,11 +97,37 @@ test('on the way to a late step, the page offers Pause, which stops it', async (
   await page.keyboard.press('g');
   await dialogs(page).goTo.getByRole('textbox').fill('90000');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Playing …')).toBeVisible();
+  await expect(page.getByText(/^reached \d+/)).toBeVisible();
   await transport(page).pause.click();
   await cluster.settled();
   await expect(transport(page).play).toHaveAccessibleName('Play');
   expect(await cluster.frame()).toBeLessThan(90_000);
+});
+
+test('a command during Go to acts on the step shown, and survives a reload', async ({ page }) => {
+  const cluster = await open(page, '#calm-election?step=60');
+  await page.keyboard.press('g');
+  await dialogs(page).goTo.getByRole('textbox').fill('90000');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText(/^reached \d{3}/)).toBeVisible();
+  await cluster.button('Crash the leader').click();
+  await expect.poll(() => cluster.frame()).toBe(61);
+  await page.reload();
+  await cluster.settled();
+  expect(await cluster.frame()).toBe(61);
+  await expect(page.getByRole('button', { name: /^Node \d, crashed/ })).toHaveCount(1);
+});
+
+test('the Client panel sends to the node that it shows, after the chosen one has vanished', async ({ page }) => {
+  const cluster = await open(page, '#calm-election?step=60');
+  await page.keyboard.press('c');
+  await page.getByRole('combobox', { name: 'Send to' }).selectOption('5');
+  await page.evaluate(() => location.assign('#retried-append'));
+  await expect(cluster.node(5)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(page).toHaveURL(/#v1\//);
+  const { acts } = (await decodeLink(new URL(page.url()).hash, presetScenario)).value.scenario;
+  expect(acts.at(-1).command.node).toBeLessThan(5);
 });
 
 test('play stops at a breakpoint, says which, counts it, and a reload and a link keep it', async ({ page, context }) => {

@@ -128,3 +128,33 @@ test.each(['reloaded', 'killed'])('a tab that is %s during a search loses no com
   expect(next.session.store.getState().notice).toBeNull();
   expect(shown(next.session).head > 600).toBe(end === 'reloaded');
 });
+
+describe('a change ends a search, and acts on the step shown', () => {
+  const crash = { type: 'crash', node: 2 };
+  const atStep60 = async () => (await openTestSession({ fragment: '#calm-election?step=60' })).session;
+
+  test.each([
+    ['a command', (session) => session.act(crash), { acts: 1, cursor: 61, head: 61 }],
+    ['another cluster', (session) => session.changeCluster((cluster) => ({ ...cluster, catchUpEntries: 7 })), { cursor: 60 }],
+    ['Compare', (session) => session.setVersus('preVote:on'), { cursor: 60, head: 300, versus: 'preVote:on' }],
+  ])('%s', async (_, change, expected) => {
+    const session = await atStep60();
+    await searchAndAt(session, 300, () => change(session));
+    await session.idle();
+    expect(session.store.getState()).toMatchObject({ ...expected, lookingFor: null, notice: null });
+  });
+
+  test('Undo', async () => {
+    const session = await atStep60();
+    await session.act(crash);
+    await searchAndAt(session, 300, () => session.undo());
+    await session.idle();
+    expect(session.store.getState()).toMatchObject({ acts: 0, cursor: 60, canRedo: true, notice: null });
+  });
+
+  test('a command that is given before the search has had its turn', async () => {
+    const session = await atStep60();
+    await Promise.all([session.runTo(5_000), session.act(crash)]);
+    expect(session.scenario().acts).toMatchObject([{ after: 60 }]);
+  });
+});

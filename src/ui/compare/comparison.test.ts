@@ -32,6 +32,19 @@ test('a command that adds a learner in one run and demotes a voter in the other 
   expect(texts(outcome, 'Demote node 4')).toEqual([absent, committed]);
 });
 
+test('a command ends the search for the outcomes, and is given at the step shown', async () => {
+  const { comparison, session } = await compare(scenarioOf(CRASH), 'preVote on');
+  await comparison.seek(0, 20);
+  const unsubscribe = session.store.subscribe(({ lookingFor }) => {
+    if (lookingFor === null) return;
+    unsubscribe();
+    void session.act(WRITE);
+  });
+  await comparison.showOutcome();
+  await session.idle();
+  expect(session.scenario().acts).toMatchObject([{ after: 20, command: WRITE }]);
+});
+
 describe('the first difference', () => {
   test('is the vote that only the changed rule grants', async () => {
     const { comparison } = await compare(scenarioOf(STALE_CANDIDATE, ['algorithm: paper']), 'change vote-for-any-log');

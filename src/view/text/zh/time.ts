@@ -43,8 +43,7 @@ export const TIME_ZH: Words<typeof TIME_EN> = {
   previousOf: (kind) => `上一个：${KINDS[kind]}`,
   steps: '按类型前进',
   choose: '步骤类型',
-  lookingFor: (name) => `正在查找下一个：${looked(name)}……`,
-  playingToPosition: '正在播放……',
+  searchedTo: (step) => `已到 ${step} 步`,
   stopLooking: '停止查找',
   branches: {
     title: '分支',
