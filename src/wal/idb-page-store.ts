@@ -8,7 +8,9 @@
  * a reader beside a writer can wedge WebKit's database when the worker is killed (so requests go one by one); a wedged database, or an
  * `open` that hangs, says nothing at all (so every request has a watchdog).
  */
+
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
+import { startWatchdog } from '#common';
 import { applyDelta, type DiskDelta, type DiskImage, EMPTY_IMAGE, isDelta } from './disk-image.ts';
 import { type PageStore, STORED, type StoreDone, type StoreFailureReason, type StoreLoad, storeFailure } from './page-store.ts';
 
@@ -191,14 +193,14 @@ function named(name: string, detail: string): Error {
 
 /** The work, or an error once patience has run out. What the work still does then is for nobody. */
 async function inTime<T>(work: Promise<T>, patience: number, name: string): Promise<T> {
-  let watchdog: ReturnType<typeof setTimeout> | undefined;
+  let stopWatchdog: (() => void) | undefined;
   const late = new Promise<never>((_resolve, reject) => {
-    watchdog = setTimeout(() => reject(named(STUCK, `${name}: no answer within ${patience} ms`)), patience);
+    stopWatchdog = startWatchdog(globalThis, patience, () => reject(named(STUCK, `${name}: no answer within ${patience} ms`)));
   });
   try {
     return await Promise.race([work, late]);
   } finally {
-    clearTimeout(watchdog);
+    stopWatchdog?.();
   }
 }
 

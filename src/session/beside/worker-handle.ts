@@ -1,5 +1,7 @@
 /** The page's handle on a worker. It sends requests, passes on replies, and terminates the worker if it fails or times out. */
 
+import { startWatchdog } from '#common';
+
 interface WorkerListeners<Reply> {
   /** Is called with each reply. It returns true if more replies are expected, which restarts the timeout. */
   readonly heard: (reply: Reply) => boolean;
@@ -15,7 +17,7 @@ interface WorkerListeners<Reply> {
 export class WorkerHandle<Request, Reply> {
   readonly #listeners: WorkerListeners<Reply>;
   readonly #worker: Worker | undefined;
-  #watchdog: ReturnType<typeof setTimeout> | undefined;
+  #stopWatchdog: (() => void) | undefined;
   #isEnded = false;
 
   /** `start` may throw, for example where the page may not have workers. `failed` is then called asynchronously. */
@@ -46,14 +48,15 @@ export class WorkerHandle<Request, Reply> {
   /** Terminates the worker at once, whatever it is doing. No listener is called afterwards. */
   end(): void {
     this.#isEnded = true;
-    clearTimeout(this.#watchdog);
+    this.#stopWatchdog?.();
     this.#worker?.terminate();
   }
 
   #wait(isWaiting: boolean): void {
-    clearTimeout(this.#watchdog);
+    this.#stopWatchdog?.();
     const { patience } = this.#listeners;
-    if (isWaiting && !this.#isEnded && patience !== undefined) this.#watchdog = setTimeout(() => this.#fail(''), patience);
+    if (isWaiting && !this.#isEnded && patience !== undefined)
+      this.#stopWatchdog = startWatchdog(globalThis, patience, () => this.#fail(''));
   }
 
   #fail(detail: string): void {

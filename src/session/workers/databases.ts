@@ -1,4 +1,5 @@
 /** Whose databases are whose: one name per session and node, held by a lock while its tab lives. */
+import { startWatchdog } from '#common';
 import type { NodeId } from '#raft';
 import { ChannelLock } from './channel-lock.ts';
 import { heldWebLocks } from './web-lock.ts';
@@ -66,7 +67,7 @@ function tryDeleting(name: string, patience: number): Promise<Deletion> {
       request.onsuccess = () => resolve('gone');
       request.onerror = () => resolve(request.error?.name === 'UnknownError' ? 'failed' : 'refused');
       // The connection of a worker that was just ended goes in its own time, so `blocked` is no answer yet.
-      setTimeout(() => resolve('stuck'), patience);
+      startWatchdog(globalThis, patience, () => resolve('stuck'));
     } catch {
       resolve('refused');
     }

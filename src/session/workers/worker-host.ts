@@ -1,5 +1,7 @@
 /** One machine in a worker of its own, over a database of its own. The only file here that knows Comlink. */
+
 import { type Remote, wrap } from 'comlink';
+import { startWatchdog } from '#common';
 import type { NodeConfig, NodeInput, NodeOutput, NodeWorker } from '#node';
 import type { DiskFiles, MachineHost, Trouble } from './machines.ts';
 import { sameFiles } from './same-files.ts';
@@ -163,9 +165,9 @@ class NodeProcess {
     const node = this.#node;
     if (this.#dead || node === undefined) return Promise.resolve(undefined);
     return new Promise((resolve) => {
-      const watchdog = setTimeout(() => this.#fail('machine-silent'), this.#patience);
+      const stopWatchdog = startWatchdog(globalThis, this.#patience, () => this.#fail('machine-silent'));
       const settle = (value: T | undefined) => {
-        clearTimeout(watchdog);
+        stopWatchdog();
         resolve(value);
       };
       this.#giveUp = () => settle(undefined);
