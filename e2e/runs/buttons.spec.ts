@@ -198,16 +198,21 @@ test('Split names the limit on regions, and gives no command', async ({ page }) 
   await page.goto(`./?tab=regions#${await encodeLink({ scenario, step: 2_000 }, presetScenario)}`);
   await cluster.settled();
   const hash = await cluster.hash();
+  await page.getByRole('textbox', { name: /^Split region/ }).fill('c');
   await page.getByRole('button', { name: 'Split', exact: true }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'regions' })).toHaveText('A run can create at most 64 regions.');
   expect(await cluster.hash()).toBe(hash);
 });
 
-test('a double click on Split gives one command', async ({ page }) => {
+test('a double click on Split gives one command, and a further Enter none', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./?tab=regions#two-regions?step=60&region=2');
+  const field = page.getByRole('textbox', { name: /^Split region/ });
+  await field.fill('s');
   await page.getByRole('button', { name: 'Split', exact: true }).dblclick();
   await expect(page).toHaveURL(/#v1\//);
+  await expect(field).toHaveValue('');
+  await field.press('Enter');
   await cluster.button('Pause').click();
   await cluster.settled();
   const { acts } = (await decodeLink(new URL(page.url()).hash, presetScenario)).value.scenario;

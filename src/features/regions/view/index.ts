@@ -5,7 +5,7 @@ export type { Sync } from './disk.ts';
 export { diskOf, interruptedRegions } from './disk.ts';
 export type { Heat, Writes } from './heat.ts';
 export { extendWrites, heatOf, newRegions } from './heat.ts';
-export { MOVE_STEPS, nextOfMove } from './move.ts';
+export { begunMove, MOVE_STEPS, nextOfMove } from './move.ts';
 export type { NodeColumn, Overview, RegionSummary, Replica, ReplicaState } from './overview.ts';
 export { overviewOf } from './overview.ts';
 export type { GridLayout } from './overview-layout.ts';

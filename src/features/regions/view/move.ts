@@ -39,3 +39,20 @@ export function nextOfMove(own: Frame, from: NodeId, to: NodeId): NextMoveStep |
   if (learners.includes(from)) return { step: 'remove', command: change([{ type: 'ConfChangeRemoveNode', nodeId: from }]) };
   return undefined;
 }
+
+/** A move that has begun. While the new replica is still a learner, nothing says which replica it replaces. */
+export interface BegunMove {
+  readonly from: NodeId | undefined;
+  readonly to: NodeId;
+}
+
+/** Returns the move that the region's newest configuration shows to be half done, if there is one. */
+export function begunMove({ nodes }: Frame): BegunMove | undefined {
+  const { conf, member } = nodes.reduce((newest, node) => (node.applied > newest.applied ? node : newest));
+  const { voters, votersOutgoing, learners } = conf;
+  // Replica IDs grow, so the replica that a move has added has the highest.
+  const [to] = member?.info?.members.toSorted(([, a], [, b]) => b - a)[0] ?? [];
+  const [from] = [...votersOutgoing.filter((id) => !voters.includes(id)), ...learners];
+  if (to === undefined || from === undefined) return undefined;
+  return { from: learners.includes(to) ? undefined : from, to };
+}
