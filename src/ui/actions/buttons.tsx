@@ -4,10 +4,10 @@ import type { ComponentProps, ReactNode } from 'react';
 import type { NodeId } from '#raft';
 import type { Command } from '#sim';
 import { Button } from '../controls/button.tsx';
-import { useSession } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import { useCanGive, useIsForbidden } from '../state/allowed-commands.ts';
 import { useChallengeRule } from '../state/stage-scene.ts';
-import { type Action, isEnabled, runAction } from './action.ts';
+import { type Action, isEnabled, obstacleTo, runAction } from './action.ts';
 import { useActionContext } from './context.ts';
 import { perform } from './perform.ts';
 
@@ -17,8 +17,17 @@ type ButtonProps = Omit<ComponentProps<typeof Button>, 'onClick' | 'command'>;
 export function ActionButton({ action, node, ...button }: ButtonProps & { readonly action: Action; readonly node?: NodeId }): ReactNode {
   const context = useActionContext(node);
   const isInChallenge = useChallengeRule() !== null;
+  const { whyNot } = useText().network.menu;
+  const obstacle = obstacleTo(action, context);
   if (isInChallenge && node !== undefined && !isEnabled(action, context)) return null;
-  return <Button {...button} disabled={!isEnabled(action, context)} onClick={() => runAction(action, context)} />;
+  return (
+    <Button
+      title={obstacle && whyNot[obstacle]}
+      {...button}
+      disabled={!isEnabled(action, context)}
+      onClick={() => runAction(action, context)}
+    />
+  );
 }
 
 /** Gives a command that is in no list of actions. Without a command, the button is disabled. */

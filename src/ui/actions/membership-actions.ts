@@ -1,6 +1,6 @@
 /** The actions that change a cluster's members. Each proposes its change to the leader. */
-import type { ConfChangeType, ConfState, NodeId } from '#raft';
-import { type Command, LIMITS, leaderOf } from '#sim';
+import type { ConfChangeSingle, ConfChangeType, ConfState, NodeId } from '#raft';
+import { type Command, type Frame, LIMITS, leaderOf } from '#sim';
 import { newcomersOf } from '#view/step';
 import type { Action, ActionContext, Obstacle } from './action.ts';
 
@@ -8,38 +8,33 @@ export const ADD_VOTER = {
   label: ({ top }) => top.command.addVoter,
   barLabel: ({ top }, { frame, node = 0 }) => (newcomersOf(frame).includes(node) ? top.command.addVoter : undefined),
   fits: (context) => membershipOf(context) === 'none',
-  whyNot: obstacleToChange,
-  command: (context) => changeOf('ConfChangeAddNode', context.node, context),
+  ...proposing('ConfChangeAddNode'),
 } satisfies Action;
 
 const ADD_LEARNER: Action = {
   label: ({ top }) => top.command.addLearner,
   fits: (context) => membershipOf(context) === 'none' && hasLearners(context),
-  whyNot: obstacleToChange,
-  command: (context) => changeOf('ConfChangeAddLearnerNode', context.node, context),
+  ...proposing('ConfChangeAddLearnerNode'),
 };
 
-/** It stays enabled for a learner that is far behind, and during another change, because what then happens is the lesson. */
+/** Without an etcd server, it stays enabled for a learner that is far behind, because what then happens is the lesson. */
 const PROMOTE: Action = {
   label: ({ top }) => top.command.promote,
   fits: (context) => membershipOf(context) === 'learner',
-  whyNot: obstacleToChange,
-  command: (context) => changeOf('ConfChangeAddNode', context.node, context),
+  ...proposing('ConfChangeAddNode'),
 };
 
 const DEMOTE: Action = {
   label: ({ top }) => top.command.demote,
   // The etcd server has no request that demotes a member.
   fits: (context) => membershipOf(context) === 'voter' && hasLearners(context) && !context.session.setup().etcd,
-  whyNot: obstacleToChange,
-  command: (context) => (isLastVoter(context) ? undefined : changeOf('ConfChangeAddLearnerNode', context.node, context)),
+  ...proposing('ConfChangeAddLearnerNode'),
 };
 
 const REMOVE: Action = {
   label: ({ top }) => top.command.removeMember,
   fits: (context) => membershipOf(context) !== 'none',
-  whyNot: obstacleToChange,
-  command: (context) => (isLastVoter(context) ? undefined : changeOf('ConfChangeRemoveNode', context.node, context)),
+  ...proposing('ConfChangeRemoveNode'),
 };
 
 export const ADD_NODE: Action = { label: ({ top }) => top.command.addNode, topic: 'addNode', command: () => ({ type: 'add-machine' }) };
@@ -91,24 +86,40 @@ function changeOf(type: ConfChangeType, nodeId: NodeId | undefined, { frame }: A
   return { type: 'conf-change', node: leader.id, changes: [{ type, nodeId }], transition: 'ConfChangeTransitionAuto', v1: false };
 }
 
+/** The effect of an action that proposes a change for its node, unless something stands in the way. */
+function proposing(type: ConfChangeType): Required<Pick<Action, 'whyNot'>> & { command: (context: ActionContext) => Command | undefined } {
+  return {
+    whyNot: (context) => obstacleToChange(type, context),
+    command: (context) => (obstacleToChange(type, context) === undefined ? changeOf(type, context.node, context) : undefined),
+  };
+}
+
 /** Without a leader, the node that has committed the most knows the members best. */
-function knownConfiguration({ frame }: ActionContext): ConfState | undefined {
+function knownConfiguration(frame: Frame): ConfState | undefined {
   const informed = frame.nodes.filter(({ conf }) => conf.voters.length > 0);
   return (leaderOf(frame) ?? informed.toSorted((a, b) => b.commit - a.commit)[0])?.conf;
 }
 
-function membershipOf(context: ActionContext): 'voter' | 'learner' | 'none' {
-  const { node = 0 } = context;
-  const conf = knownConfiguration(context);
-  return conf?.voters.includes(node) ? 'voter' : conf?.learners.includes(node) ? 'learner' : 'none';
+/** A voter that is leaving a joint configuration is still a voter. */
+export function membershipOf({ frame, node = 0 }: Pick<ActionContext, 'frame' | 'node'>): 'voter' | 'learner' | 'none' {
+  const { voters = [], votersOutgoing = [], learners = [] } = knownConfiguration(frame) ?? {};
+  return voters.includes(node) || votersOutgoing.includes(node) ? 'voter' : learners.includes(node) ? 'learner' : 'none';
 }
 
-function isLastVoter(context: ActionContext): boolean {
-  return membershipOf(context) === 'voter' && knownConfiguration(context)?.voters.length === 1;
+function isLastVoter({ frame, node }: ActionContext): boolean {
+  const voters = knownConfiguration(frame)?.voters;
+  return voters?.length === 1 && voters[0] === node;
 }
 
-function obstacleToChange(context: ActionContext): Obstacle | undefined {
-  if (context.session.setup().algorithm !== undefined) return 'noMembership';
+/** Returns the reason for which the leader's etcd server would refuse a change. A `conf-change` command itself bypasses that server. */
+export function refusalByEtcd(frame: Frame, { type, nodeId }: ConfChangeSingle): Obstacle | undefined {
+  const subject = membershipOf({ frame, node: nodeId }) === 'none' ? 0 : nodeId;
+  return leaderOf(frame)?.server?.refusedChanges?.find((each) => each.type === type && each.node === subject)?.reason;
+}
+
+function obstacleToChange(type: ConfChangeType, context: ActionContext): Obstacle | undefined {
+  const { session, frame, node = 0 } = context;
+  if (session.setup().algorithm !== undefined) return 'noMembership';
   if (isLastVoter(context)) return 'lastVoter';
-  return leaderOf(context.frame) === undefined ? 'noLeader' : undefined;
+  return leaderOf(frame) === undefined ? 'noLeader' : refusalByEtcd(frame, { type, nodeId: node });
 }

@@ -5,7 +5,7 @@ import type { ConfChangeTransition, ConfChangeType, ConfState, NodeId } from '#r
 import { type Command, type Frame, leaderOf } from '#sim';
 import { ActionButton, CommandButton } from '../../actions/buttons.tsx';
 import { useActionContext } from '../../actions/context.ts';
-import { JOINING_ACTIONS } from '../../actions/membership-actions.ts';
+import { JOINING_ACTIONS, refusalByEtcd } from '../../actions/membership-actions.ts';
 import { useFrame, useText } from '../../session-context.tsx';
 import { useIsForbidden } from '../../state/allowed-commands.ts';
 import { usePicks } from '../../state/picks.ts';
@@ -20,15 +20,22 @@ const TRANSITIONS: readonly ConfChangeTransition[] = [
 const LEAVE_JOINT = { type: 'conf-change', node: 1, changes: [], transition: 'ConfChangeTransitionAuto', v1: false } as const;
 
 export function Membership() {
-  const { members } = useText();
-  const leader = leaderOf(useFrame());
+  const { members, network } = useText();
+  const frame = useFrame();
+  const leader = leaderOf(frame);
   const picks = usePicks();
   const isForbidden = useIsForbidden();
   const [transition, setTransition] = useState<ConfChangeTransition>('ConfChangeTransitionAuto');
-  const change = (type: ConfChangeType): Command | undefined => {
-    if (leader === undefined || picks.length === 0) return undefined;
+  const changeButton = (type: ConfChangeType, label: string): ReactNode => {
     const changes = picks.map((nodeId) => ({ type, nodeId }));
-    return { type: 'conf-change', node: leader.id, changes, transition, v1: false };
+    const [refusal] = changes.flatMap((change) => refusalByEtcd(frame, change) ?? []);
+    const isPossible = leader !== undefined && picks.length > 0 && refusal === undefined;
+    const command: Command | undefined = isPossible ? { type: 'conf-change', node: leader.id, changes, transition, v1: false } : undefined;
+    return (
+      <CommandButton command={command} title={refusal && network.menu.whyNot[refusal]}>
+        {label}
+      </CommandButton>
+    );
   };
   if (isForbidden(LEAVE_JOINT) && isForbidden({ ...LEAVE_JOINT, node: 2 })) return null;
   return (
@@ -37,9 +44,9 @@ export function Membership() {
       {leader === undefined ? <p className={styles.hint}>{members.noLeader}</p> : <Configuration conf={leader.conf} />}
       {leader !== undefined && picks.length === 0 && <p className={styles.hint}>{members.pickFirst}</p>}
       <div className={styles.actions}>
-        <CommandButton command={change('ConfChangeAddNode')}>{members.toVoters}</CommandButton>
-        <CommandButton command={change('ConfChangeAddLearnerNode')}>{members.toLearners}</CommandButton>
-        <CommandButton command={change('ConfChangeRemoveNode')}>{members.remove}</CommandButton>
+        {changeButton('ConfChangeAddNode', members.toVoters)}
+        {changeButton('ConfChangeAddLearnerNode', members.toLearners)}
+        {changeButton('ConfChangeRemoveNode', members.remove)}
         {leader !== undefined && leader.conf.votersOutgoing.length > 0 && (
           <CommandButton command={{ ...LEAVE_JOINT, node: leader.id }}>{members.leaveJoint}</CommandButton>
         )}

@@ -2,6 +2,9 @@
 import type { ReactNode } from 'react';
 import { navigate } from '#page/route.ts';
 import { actText, type Invitation } from '#view/step';
+import { obstacleTo } from '../../actions/action.ts';
+import { actionContext } from '../../actions/context.ts';
+import { STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
 import { useLesson } from '../../state/open-lesson.ts';
@@ -12,10 +15,12 @@ export function InvitationButtons({ idea: { act, offersCourse } }: { readonly id
   const text = useText();
   const frame = useFrame();
   const isInLesson = useLesson().open !== null;
+  const obstacle = act && obstacleTo(STAGE_ACTIONS[act], actionContext(session));
+  const whyNot = obstacle && text.network.menu.whyNot[obstacle];
   return (
     <>
       {act !== undefined && (
-        <Button kind="strong" data-moves-run="play" onClick={() => doAct(session, act)}>
+        <Button kind="strong" data-moves-run="play" disabled={whyNot !== undefined} title={whyNot} onClick={() => doAct(session, act)}>
           {actText(text, act, frame)}
         </Button>
       )}

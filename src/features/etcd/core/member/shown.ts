@@ -1,6 +1,7 @@
 /** What a member tells of itself beside its keys: for the picture of its store. */
-import type { ServerView } from '#node';
+import type { RefusedChange, ServerView } from '#node';
 import { textOfBytes } from '../bytes.ts';
+import { refusedChanges } from '../server/member-calls.ts';
 import type { Server } from '../server/server.ts';
 
 /** Leases and watches that are told, and keys of a lease: more than anybody can look at. */
@@ -22,6 +23,7 @@ export class Shown {
   private wasLeader = false;
   private isReachable = true;
   private isStopping = false;
+  private refusedChanges: readonly RefusedChange[] = [];
 
   constructor(server: Server, flags: Flags) {
     this.server = server;
@@ -33,6 +35,9 @@ export class Shown {
     const { isLeader } = this.server;
     const round = Math.floor(clock / ROUND);
     if (this.server.acknowledged.length > 0 || isReachable !== this.isReachable || isStopping !== this.isStopping) this.told = undefined;
+    // These depend on the connections and on the learners' progress, which change without any activity of the server.
+    const refused = isLeader ? refusedChanges(this.server) : [];
+    if (!areSameRefusals(refused, this.refusedChanges)) [this.told, this.refusedChanges] = [undefined, refused];
     this.isReachable = isReachable;
     this.isStopping = isStopping;
     if (this.told !== undefined && stirred === this.stirred && round === this.round && isLeader === this.wasLeader) return this.told;
@@ -81,8 +86,15 @@ export class Shown {
       acknowledged: this.server.acknowledged.splice(0),
       ...(!this.isReachable && { isUnreachable: true }),
       ...(this.isStopping && { isStopping: true }),
+      ...(this.refusedChanges.length > 0 && { refusedChanges: this.refusedChanges }),
     };
   }
+}
+
+function areSameRefusals(a: readonly RefusedChange[], b: readonly RefusedChange[]): boolean {
+  return (
+    a.length === b.length && a.every(({ type, node, reason }, i) => type === b[i]?.type && node === b[i].node && reason === b[i].reason)
+  );
 }
 
 function first<T>(all: Iterable<T>): readonly T[] {

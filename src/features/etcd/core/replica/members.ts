@@ -79,8 +79,11 @@ export class Members {
     }
     if (known !== undefined) return ERRORS.memberExists;
     if (taken) return ERRORS.peerUrlsExist;
-    const learners = this.all().filter(({ isLearner }) => isLearner).length;
-    return context.isLearner && learners >= MOST_LEARNERS ? ERRORS.tooManyLearners : undefined;
+    return context.isLearner && !this.hasRoomForLearner() ? ERRORS.tooManyLearners : undefined;
+  }
+
+  hasRoomForLearner(): boolean {
+    return this.all().filter(({ isLearner }) => isLearner).length < MOST_LEARNERS;
   }
 
   /** Carries it out, or gives why not. */
