@@ -124,7 +124,7 @@ export interface Rules {
 
   /** A leader may answer reads only after it has committed in its own term. Thesis 6.4, step 1. */
   readonly mayRead: (committedTerm: Term, term: Term) => boolean;
-  /** A lease is one only if the leader steps down when it loses its quorum. Thesis 6.4.1. */
+  /** etcd's lease has no end of its own, unlike that of thesis 6.4.1, so the leader must step down when it loses its quorum. */
   readonly mayTrustLease: (checkQuorum: boolean) => boolean;
   /** Which reads an echoed heartbeat confirms: those asked before it was sent. `newest`: the position of the newest. Thesis 6.4, step 3. */
   readonly ackedReads: (echoed: number, newest: number) => number;

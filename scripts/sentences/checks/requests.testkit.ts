@@ -37,6 +37,7 @@ const VERDICTS = {
   doomed: isDoomed,
   discarded: isDiscarded,
   refused: isRefused,
+  unsent: (_, request) => request.note === 'node-is-paused',
   mismatch: isMismatch,
   waiting: (run, request) => statusOf(run, request) === 'pending',
   unanswered: (run, request) => statusOf(run, request) === 'unknown',
@@ -72,7 +73,8 @@ export const timedOut =
     });
 
 export const REFUSALS = {
-  'not-running': (_, request, id) => request.node === id && /^node-is-(down|paused)$/.test(request.note),
+  'not-running': (_, request, id) => request.node === id && request.note === 'node-is-down',
+  paused: (_, request, id) => request.node === id && request.note === 'node-is-paused',
   'no-leader': (run, request, id) => wasAt(run, request, id, ({ lead }) => lead === 0),
   'not-leader': (run, request, id) =>
     (run.setup.algorithm !== undefined || request.kind.type !== 'read') && wasAt(run, request, id, (node) => !leads(node)),

@@ -12,6 +12,7 @@ test('what people write is read: steps, terms, indexes, times', () => {
   for (const typed of ['2.5s', '2,5 s', '2500ms', '2500.0 ms', '2500000us', '2500000 µs', '２.５ｓ']) {
     expect(read(typed), typed).toEqual({ kind: 'time', value: 2_500_000 });
   }
+  expect(['1 min', '1.5min', '0,500 s'].map((typed) => read(typed).value)).toEqual([60_000_000, 90_000_000, 500_000]);
   expect(read('0.0000019s')).toBe('unreadable');
   expect(read('1.000001s')).toEqual({ kind: 'time', value: 1_000_001 });
   expect(read('0.5us')).toEqual({ kind: 'time', value: 0 });
@@ -40,7 +41,9 @@ test('anything else is not read, however long or strange it is', () => {
       '1 2',
       '1.2.3',
       't4.5',
-      '1.5 min',
+      '1.5 h',
+      '1,500 ms',
+      '12,000',
       '__proto__',
       'constructor',
       '9'.repeat(10),

@@ -44,8 +44,10 @@ const SIGNS: Readonly<Record<string, GoalKind>> = { '#': 'step', step: 'step', t
 const NUMBER = /^(#|step|term|index|t|i)? ?(\d{1,9})$/;
 
 /** Microseconds. */
-const UNITS: Readonly<Record<string, number>> = { us: 1, μs: 1, ms: 1_000, s: 1_000_000 };
-const TIME = /^(\d{1,9})(?:[.,](\d{1,6}))? ?(us|μs|ms|s)$/;
+const UNITS: Readonly<Record<string, number>> = { us: 1, μs: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 };
+const TIME = /^(\d{1,9})(?:[.,](\d{1,6}))? ?(us|μs|ms|s|min)$/;
+/** In `1,500`, the comma is a decimal sign in some countries, and groups the digits in others. */
+const AMBIGUOUS = /^[1-9]\d{0,2},\d{3}(?!\d)/;
 
 /** `bare`: what a number without a sign is; a bare time is in seconds. */
 export function readGoal(typed: string, bare: GoalKind): Goal | GoalProblem {
@@ -64,7 +66,7 @@ export function readGoal(typed: string, bare: GoalKind): Goal | GoalProblem {
 function readTime(text: string): VirtualTime | undefined {
   const [, whole, fraction = '', unit = ''] = TIME.exec(text) ?? [];
   const micros = UNITS[unit];
-  if (whole === undefined || micros === undefined) return undefined;
+  if (whole === undefined || micros === undefined || AMBIGUOUS.test(text)) return undefined;
   return Number(whole) * micros + Math.floor((Number(fraction.padEnd(6, '0')) * micros) / 1_000_000);
 }
 

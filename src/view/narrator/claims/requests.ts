@@ -8,7 +8,7 @@ export type Request = Pick<RequestFate, 'frame' | 'kind'>;
 
 /** `doomed`: it is not committed, and never can be. `unconfirmed`: it is committed, but its client got no response. */
 export type Verdict =
-  | ('committed' | 'unconfirmed' | 'uncommitted' | 'doomed' | 'discarded' | 'refused' | 'mismatch')
+  | ('committed' | 'unconfirmed' | 'uncommitted' | 'doomed' | 'discarded' | 'refused' | 'unsent' | 'mismatch')
   | ('waiting' | 'unanswered')
   | ('transferred' | 'transferring' | 'transfer-failed');
 

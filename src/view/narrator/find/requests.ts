@@ -21,6 +21,7 @@ export function resultOf(range: Range, request: RequestFate): Claim {
 
 function verdictOf(fate: RequestFate, frame: Frame): Verdict {
   const status = statusOf(fate, frame);
+  if (fate.refused?.reason === 'paused') return 'unsent';
   if (fate.kind.type === 'transfer') return status === 'done' ? 'transferred' : status === 'open' ? 'transferring' : 'transfer-failed';
   if (status === 'refused') return status;
   if (fate.kind.type === 'read') return status === 'open' ? 'waiting' : 'unanswered';

@@ -60,6 +60,10 @@ describe.each([{}, PAPER])('%o', (options) => {
     expect(linesAtOutcome(led(options).give(crash(2)).write('7', 2))).toContain('put x=7: Refused: node 2 was not running.');
   });
 
+  test('a write at a paused node is not sent', () => {
+    expect(linesAtOutcome(led(options).give({ type: 'pause', node: 2 }).write('7', 2))).toContain('put x=7: Not sent: node 2 was paused.');
+  });
+
   test('one remedy brings back a crashed and a paused follower', () => {
     const run = led(options).give(MANUAL, crash(4), { type: 'pause', node: 5 }).write('7');
     run.settle();

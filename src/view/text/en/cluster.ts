@@ -68,7 +68,7 @@ export const NEW_CLUSTER_EN = {
   paperMembership: 'The paper’s membership',
   paperMembershipMeans: 'A configuration counts as soon as it is stored (section 6). In etcd it counts once it is applied.',
   leaseReads: 'Lease reads',
-  leaseReadsMean: 'The leader serves reads without contacting a majority. Requires CheckQuorum (thesis 6.4.1).',
+  leaseReadsMean: 'The leader serves reads without contacting a majority (thesis 6.4.1). In etcd this requires CheckQuorum.',
   asEtcd: 'Use etcd’s defaults',
   asEtcdMeans: 'Heartbeats every 100 ms, an election timeout of 1000 ms, PreVote, CheckQuorum, and the other defaults of etcd 3.6.',
   /** Its name in links and at the top. */

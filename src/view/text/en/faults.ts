@@ -215,6 +215,8 @@ const EXPECTED_EN = {
   },
   lease: () =>
     'Expected with etcd’s lease reads: a leader checks its quorum only periodically, so it can serve reads for two election timeouts on its own clock, while the others may vote after one.',
+  leaseAfterTransfer: (to: NodeId) =>
+    `Expected with etcd’s lease reads: the leadership was transferred to ${ref.node(to)}. In a transfer the nodes vote at once, although the old leader still trusts its lease.`,
   noSessions: (program: string) => `Expected: ${program} has no client sessions, so it executes a request as often as it is in the log.`,
   clock: (node: NodeId) => `In addition, ${ref.node(node)}’s clock drifts.`,
   sentence: (causes: readonly string[]) => `Expected: ${causes.join(', and ')}. This is outside Raft’s fault model.`,

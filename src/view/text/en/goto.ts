@@ -33,5 +33,5 @@ export const GOTO_EN = {
     tooManySteps: (most: number) => `A run has at most ${most} steps.`,
     tooLate: (latest: string) => `This is too far beyond the end of the run: the latest possible time is ${latest}.`,
   },
-  unreadable: 'Not a valid position. Enter a number, or #120, t2, i1, 0.5s or 500ms.',
+  unreadable: 'Not a valid position. Enter a number, or #120, t2, i1, 0.5s or 1500ms.',
 };

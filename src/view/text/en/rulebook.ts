@@ -206,7 +206,7 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
   },
   mayTrustLease: {
     title: 'Leases require CheckQuorum',
-    says: 'Lease-based reads require that a leader steps down when it loses its quorum.',
+    says: 'In etcd, lease-based reads require that a leader steps down when it loses its quorum.',
     no: 'a lease without CheckQuorum was not used',
   },
   ackedReads: {

@@ -71,7 +71,7 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   paperMembership: '论文的成员变更',
   paperMembershipMeans: '配置一经存储就生效（第 6 节）。在 etcd 中，它在应用后才生效。',
   leaseReads: '租约读',
-  leaseReadsMean: '领导者无需联系多数派即可响应读请求。需要 CheckQuorum（博士论文 6.4.1）。',
+  leaseReadsMean: '领导者无需联系多数派即可响应读请求（博士论文 6.4.1）。在 etcd 中，这需要 CheckQuorum。',
   asEtcd: '使用 etcd 的默认值',
   asEtcdMeans: '每 100 毫秒一次心跳，选举超时 1000 毫秒，PreVote、CheckQuorum，以及 etcd 3.6 的其他默认值。',
   name: (voters, learners) => `${voters} 个投票成员${learners === 0 ? '' : `，${learners} 个学习者`}`,

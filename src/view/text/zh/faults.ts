@@ -256,6 +256,8 @@ export const FAULTS_ZH: Faults = {
   expected: {
     lease: () =>
       '这是 etcd 租约读的预期行为：领导者只是周期性地检查多数派，因此按它自己的时钟，最长可在两个选举超时内继续处理读请求，而其他节点在一个选举超时后就可以投票。',
+    leaseAfterTransfer: (to) =>
+      `这是 etcd 租约读的预期行为：领导权已转移给${ref.node(to)}。转移时各节点会立即投票，而旧领导者仍然信任自己的租约。`,
     noSessions: (program) => `符合预期：${program} 没有客户端会话，请求在日志中出现几次，就执行几次。`,
     clock: (node) => `此外，${ref.node(node)} 的时钟发生了漂移。`,
     cause: {

@@ -24,5 +24,5 @@ export const GOTO_ZH: Words<typeof GOTO_EN> = {
     tooManySteps: (most) => `一次运行最多有 ${most} 步。`,
     tooLate: (latest) => `超出运行末尾太远：最晚为 ${latest}。`,
   },
-  unreadable: '位置无效。请输入数字，或 #120、t2、i1、0.5s、500ms。',
+  unreadable: '位置无效。请输入数字，或 #120、t2、i1、0.5s、1500ms。',
 };

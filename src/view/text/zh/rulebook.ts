@@ -141,7 +141,7 @@ const RULE: Rulebook['rule'] = {
   mayRead: { title: '新领导者先提交再读取', says: '领导者提交了当前任期的条目之后，才响应读请求。', no: '读请求等待了该任期的首次提交' },
   mayTrustLease: {
     title: '租约需要 CheckQuorum',
-    says: '租约读要求领导者在失去多数派时退位。',
+    says: '在 etcd 中，租约读要求领导者在失去多数派时退位。',
     no: '未启用 CheckQuorum，因此没有使用租约',
   },
   ackedReads: {

@@ -16,6 +16,7 @@ const VERDICTS: Readonly<Record<Verdict, readonly [one: string, many?: string]>>
   doomed: ['cannot be committed'],
   discarded: ['was discarded', 'were discarded'],
   refused: ['was refused', 'were refused'],
+  unsent: ['was not sent', 'were not sent'],
   mismatch: ['failed its comparison'],
   waiting: ['is still waiting'],
   unanswered: ['got no response'],
@@ -26,6 +27,7 @@ const VERDICTS: Readonly<Record<Verdict, readonly [one: string, many?: string]>>
 
 const REFUSALS: Readonly<Record<RefusalReason, (node: string) => string>> = {
   'not-running': (node) => `${node} was not running`,
+  paused: (node) => `${node} was paused`,
   'no-leader': (node) => `${node} knew no leader`,
   'not-leader': (node) => `${node} was not the leader`,
   transferring: (node) => `${node} was transferring its leadership`,
@@ -119,10 +121,11 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   unsaved: ({ request, node }, names) => `${ref.Node(node)} crashed before ${names.request(request)} was on its disk`,
   'safely-discarded': ({ request }, names) => `That is safe, because ${names.request(request)} was never committed`,
   'refused-because': ({ requests, cause, naming }, names) => {
-    const verdict = requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
+    const verdict = cause.reason === 'paused' ? 'unsent' : requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
     if (naming === 'names') return `${verdictOn(requests, verdict, names)} because ${refusal(cause)}`;
     const noun = { only: 'request', write: 'write', read: 'read', change: 'membership change', transfer: 'transfer' }[naming];
-    return `The ${noun}${verb(requests, '', 's')} failed because ${refusal(cause)}`;
+    const outcome = verdict === 'unsent' ? verb(requests, 'was not sent', 'were not sent') : 'failed';
+    return `The ${noun}${verb(requests, '', 's')} ${outcome} because ${refusal(cause)}`;
   },
 
   'never-written': ({ key }) => `No write to ${key} had been committed before the read`,
@@ -130,7 +133,8 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   'fate-asked': ({ node }) => `Sent to ${ref.node(node)}`,
   'fate-committed': ({ node, response }) => `Committed by ${ref.node(node)}${RESPONSES[response]}`,
   'fate-returned': ({ node, value, isStale }) => `Sent to ${ref.node(node)}, and returned ${valueText(value, isStale)}`,
-  'fate-refused': ({ request, cause }) => `${request.kind.type === 'transfer' ? 'Failed' : 'Refused'}: ${refusal(cause)}`,
+  'fate-refused': ({ request, cause }) =>
+    `${cause.reason === 'paused' ? 'Not sent' : request.kind.type === 'transfer' ? 'Failed' : 'Refused'}: ${refusal(cause)}`,
   'fate-transferred': ({ node }) => `${ref.Node(node)} became the leader`,
   'fate-transferring': () => 'Not finished',
   'fate-lost': ({ isAcknowledged }) => `${isAcknowledged ? 'Acknowledged' : 'Committed'}, then lost`,

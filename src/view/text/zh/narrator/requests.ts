@@ -14,6 +14,7 @@ const VERDICTS: Readonly<Record<Verdict, string>> = {
   doomed: '无法提交',
   discarded: '已被丢弃',
   refused: '被拒绝',
+  unsent: '没有发出',
   mismatch: '的比较未通过',
   waiting: '仍在等待',
   unanswered: '没有得到响应',
@@ -24,6 +25,7 @@ const VERDICTS: Readonly<Record<Verdict, string>> = {
 
 const REFUSALS: Readonly<Record<RefusalReason, (node: string) => string>> = {
   'not-running': (node) => `${node} 当时没有运行`,
+  paused: (node) => `${node} 当时已暂停`,
   'no-leader': (node) => `${node} 当时不知道领导者`,
   'not-leader': (node) => `${node} 当时不是领导者`,
   transferring: (node) => `${node} 当时正在转移领导权`,
@@ -105,9 +107,9 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   unsaved: ({ request, node }, names) => tight(`${ref.node(node)} 在把 ${names.request(request)} 写入磁盘之前宕机了`),
   'safely-discarded': ({ request }, names) => tight(`这是安全的，因为 ${names.request(request)} 从未提交`),
   'refused-because': ({ requests, cause, naming }, names) => {
-    const verdict = requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
+    const verdict = cause.reason === 'paused' ? 'unsent' : requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
     if (naming === 'names') return `${verdictOn(requests, verdict, names)}，因为${refusal(cause)}`;
-    return `${{ only: '请求', write: '写入', read: '读取', change: '成员变更', transfer: '转移' }[naming]}失败，因为${refusal(cause)}`;
+    return `${{ only: '请求', write: '写入', read: '读取', change: '成员变更', transfer: '转移' }[naming]}${verdict === 'unsent' ? VERDICTS.unsent : '失败'}，因为${refusal(cause)}`;
   },
 
   'never-written': ({ key }) => tight(`在这次读取之前，没有任何对 ${key} 的写入被提交`),
@@ -115,7 +117,8 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'fate-asked': ({ node }) => `已发给${ref.node(node)}`,
   'fate-committed': ({ node, response }) => `由${ref.node(node)} 提交${RESPONSES[response]}`,
   'fate-returned': ({ node, value, isStale }) => `发给${ref.node(node)}，返回了${valueText(value, isStale)}`,
-  'fate-refused': ({ request, cause }) => `${request.kind.type === 'transfer' ? '失败' : '被拒绝'}：${refusal(cause)}`,
+  'fate-refused': ({ request, cause }) =>
+    `${cause.reason === 'paused' ? '未发出' : request.kind.type === 'transfer' ? '失败' : '被拒绝'}：${refusal(cause)}`,
   'fate-transferred': ({ node }) => `${ref.node(node)} 成为了领导者`,
   'fate-transferring': () => '尚未完成',
   'fate-lost': ({ isAcknowledged }) => `${isAcknowledged ? '已确认' : '已提交'}，随后丢失`,
