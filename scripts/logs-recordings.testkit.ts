@@ -1,5 +1,5 @@
 /** The recorded incidents, for tests. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { recordingFolder } from '#recordings';
 import { logsCommand } from '../src/cli/logs.ts';
@@ -9,6 +9,7 @@ import type { LogFile } from './logs-forms.testkit.ts';
 
 export const FOLDER = recordingFolder('incidents');
 export const RECORDED = readdirSync(FOLDER).map((name) => join(FOLDER, name));
+export const STAGED_FOLDER = recordingFolder('staged');
 
 export interface Incident {
   readonly name: string;
@@ -22,6 +23,31 @@ export function readIncident(folder: string): Incident {
   const logs = readdirSync(folder).filter((file) => file.endsWith('.log'));
   const files = logs.map((file) => ({ name: file.replace('.log', ''), text: readFileSync(join(folder, file), 'utf8') }));
   return { name: basename(folder), files, truth };
+}
+
+/** The logs of the incident, continued through its repair. */
+export function repaired({ name, files }: Incident): readonly LogFile[] {
+  const folder = join(STAGED_FOLDER, `${name}.repair`);
+  const names = new Set([...files.map((file) => file.name), ...readdirSync(folder).map((file) => file.replace('.log', ''))]);
+  return [...names].sort().map((member) => {
+    const path = join(folder, `${member}.log`);
+    return {
+      name: member,
+      text: (files.find((file) => file.name === member)?.text ?? '') + (existsSync(path) ? readFileSync(path, 'utf8') : ''),
+    };
+  });
+}
+
+/** Returns every recorded and staged incident, and each staged one again with its repair. */
+export function allRecordings(): readonly Incident[] {
+  const names = readdirSync(STAGED_FOLDER);
+  const staged = names.filter((name) => !name.endsWith('.repair')).map((name) => readIncident(join(STAGED_FOLDER, name)));
+  const repairs = staged.filter(({ name }) => names.includes(`${name}.repair`));
+  return [
+    ...RECORDED.map(readIncident),
+    ...staged,
+    ...repairs.map((each) => ({ ...each, name: `${each.name}.repair`, files: repaired(each) })),
+  ];
 }
 
 /** Reads files by their paths, in pieces that end anywhere. */

@@ -1,17 +1,15 @@
 /** Incidents that `npm run incidents` staged and repaired on a real etcd: the report names the cause, and sees when it was repaired. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { Random } from '#raft';
-import { recordingFolder } from '#recordings';
 import { logsFrom, neutral, type ReadLogs, type Report, reducedText, reportOf } from '../src/features/server-logs/core/index.ts';
 import { LOGS_WORDS } from '../src/features/server-logs/text/index.ts';
 import { clockOf, findingText, markdownOf } from '../src/features/server-logs/view/index.ts';
 import { KINDS } from './incidents/kinds.ts';
 import { FORMS, type LogFile } from './logs-forms.testkit.ts';
-import { FOLDER, type Incident, logs, RECORDED, readFiles, readIncident } from './logs-recordings.testkit.ts';
+import { FOLDER, type Incident, logs, RECORDED, readFiles, readIncident, repaired, STAGED_FOLDER } from './logs-recordings.testkit.ts';
 
-const STAGED_FOLDER = recordingFolder('staged');
 const NAMES = readdirSync(STAGED_FOLDER).filter((name) => !name.endsWith('.repair'));
 const STAGED = NAMES.map((name) => readIncident(join(STAGED_FOLDER, name))) as (Incident & {
   truth: { about: string[] };
@@ -26,19 +24,6 @@ const markdown = (made: Report) => markdownOf(LOGS_WORDS.en, made, () => undefin
 const codes = ({ findings }: Report) => findings.map(({ code }) => code);
 /** A member without a log is known by its address. */
 const nameOf = (label: string) => label.replace('192.0.2.1', 'm');
-
-/** The logs of the incident, continued through its repair. */
-function repaired({ name, files }: Incident): readonly LogFile[] {
-  const folder = join(STAGED_FOLDER, `${name}.repair`);
-  const names = new Set([...files.map((file) => file.name), ...readdirSync(folder).map((file) => file.replace('.log', ''))]);
-  return [...names].sort().map((member) => {
-    const path = join(folder, `${member}.log`);
-    return {
-      name: member,
-      text: (files.find((file) => file.name === member)?.text ?? '') + (existsSync(path) ? readFileSync(path, 'utf8') : ''),
-    };
-  });
-}
 
 test('every kind of the script is recorded', () => {
   expect(NAMES.filter((name) => !name.startsWith('text-')).sort()).toEqual(Object.keys(KINDS).sort());

@@ -34,9 +34,11 @@ export function clocksOf(members: Members): readonly Clock[] {
     const group = reachedFrom(first, members.all.length, offsets);
     if (group.length === 1) continue;
     // The median clock is the reference, so that one wrong clock does not shift the other members' lines. Logs that state their time zone
-    // are preferred.
-    const zoned = group.filter(({ member }) => members.all[member]?.hasZone);
-    const sorted = [...(zoned.length > 0 ? zoned : group)].sort((a, b) => a.ahead - b.ahead);
+    // are preferred, and so are clocks that were never set back.
+    const steady = group.filter(({ member }) => members.all[member]?.clockSteps.length === 0);
+    const candidates = steady.length > 0 ? steady : group;
+    const zoned = candidates.filter(({ member }) => members.all[member]?.hasZone);
+    const sorted = [...(zoned.length > 0 ? zoned : candidates)].sort((a, b) => a.ahead - b.ahead);
     const median = sorted[Math.floor((sorted.length - 1) / 2)]?.member ?? first;
     for (const { member, ahead, error } of reachedFrom(median, members.all.length, offsets)) {
       clocks[member] = clockOf(ahead, error);
@@ -103,15 +105,15 @@ function offsetsBetween(members: Members): ReadonlyMap<string, Offset> {
     const most = answered.at + answered.precision - asked.at;
     note(numberOf.get(from) ?? 0, numberOf.get(to) ?? 0, { ahead: (least + most) / 2, error: (most - least) / 2 });
   }
-  for (const [from, to, zone] of zonesBetween(members)) note(from, to, { ahead: zone, error: ZONE_TOLERANCE });
+  for (const [from, to, offset] of offsetsByLeaders(members)) note(from, to, offset);
   return offsets;
 }
 
 /**
  * Estimates time zone differences from the times at which two members began to follow the same leader in the same term. It skips pairs
- * whose logs both state their zone.
+ * whose logs both state their zone. If a clock was set back, the difference need not be a zone's.
  */
-function zonesBetween({ all }: Members): readonly (readonly [from: number, to: number, zone: Micros])[] {
+function offsetsByLeaders({ all }: Members): readonly (readonly [from: number, to: number, offset: Offset])[] {
   const times = all.map(({ facts }) => {
     const first = new Map<string, Micros>();
     for (const fact of facts) {
@@ -121,13 +123,19 @@ function zonesBetween({ all }: Members): readonly (readonly [from: number, to: n
     return first;
   });
   return all.flatMap((one, from) =>
-    all.flatMap((other, to) => {
-      if (from === to || (one.hasZone && other.hasZone)) return [];
+    all.flatMap((other, to): readonly (readonly [number, number, Offset])[] => {
+      const wasSetBack = one.clockSteps.length + other.clockSteps.length > 0;
+      if (from === to || (one.hasZone && other.hasZone && !wasSetBack)) return [];
       const apart = [...(times[from] ?? [])].flatMap(([leader, at]) => (times[to]?.get(leader) ?? Number.NaN) - at);
+      if (wasSetBack)
+        return apart
+          .filter(Number.isFinite)
+          .slice(0, 1)
+          .map((ahead) => [from, to, { ahead, error: SECOND }]);
       const zone = apart
         .map((by) => QUARTER_HOUR * Math.round(by / QUARTER_HOUR))
         .find((near, i) => Math.abs(near - (apart[i] ?? 0)) < ZONE_TOLERANCE);
-      return zone === undefined ? [] : [[from, to, zone] as const];
+      return zone === undefined ? [] : [[from, to, { ahead: zone, error: ZONE_TOLERANCE }]];
     }),
   );
 }

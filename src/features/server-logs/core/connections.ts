@@ -1,7 +1,8 @@
 /** Detects the end of a member's process from its peers' logs, which show its connections closing. */
-import type { Fact, FactOf } from './facts.ts';
+import type { FactOf } from './facts.ts';
 import { between, firstFrom } from './lists.ts';
 import type { Member, Members } from './members.ts';
+import { announcesEnd } from './starts.ts';
 import { type Micros, SECOND } from './time.ts';
 
 /** A line in which the peer `writer` reports that its connection to a member was made or lost. */
@@ -10,13 +11,11 @@ export interface ConnectionEvent {
   readonly fact: FactOf<'link-lost' | 'link-made'>;
 }
 
-const ENDINGS = new Set<Fact['type']>(['removed-for-good', 'fatal', 'out-of-range', 'signal', 'closing']);
-
 /** Returns, for each member, the lines that its peers logged about their connections to it, in time order. */
 export function connectionEventsOf(members: Members): ReadonlyMap<Member, readonly ConnectionEvent[]> {
   const events = new Map<Member, ConnectionEvent[]>(members.all.map((member) => [member, []]));
   for (const writer of members.all) {
-    const ends = writer.facts.filter(({ type }) => ENDINGS.has(type));
+    const ends = writer.facts.filter(announcesEnd);
     for (const fact of writer.facts) {
       if (fact.type !== 'link-lost' && fact.type !== 'link-made') continue;
       // A writer that is shutting down loses all its connections, which says nothing about its peers.

@@ -2,10 +2,11 @@
 import { type Finding, lifetimesOf, rangeAt } from './diagnose/finding.ts';
 import { type Fact, isMemoryKill, type Place, placeOf } from './facts.ts';
 import { learnersOf } from './learners.ts';
-import { type Ending, isExit, isStart, type TimeRange } from './lifetimes.ts';
+import type { Ending, TimeRange } from './lifetimes.ts';
 import type { Member } from './members.ts';
 import { type DurationRange, durationRangeOf } from './precision.ts';
 import { type ObservedRun, written } from './run.ts';
+import { isExit, isStart } from './starts.ts';
 import { type Micros, SECOND } from './time.ts';
 import { ONE_TRANSFER, type TransferCause, transferLinesOf } from './transfers.ts';
 

@@ -1,74 +1,58 @@
 /**
- * Counts a line once if it is in several files of one member. This is for the facts that count lines; `inOrder` removes the copies of the
+ * Counts a line once, however often a member's files hold it. This is for the facts that count lines; `inOrder` removes the copies of the
  * others. It happens before the logs are shared, so a link has the same counts.
  */
-import type { Fact } from './facts.ts';
+import { countOf, type Fact, untilOf } from './facts.ts';
 import type { LineKey, LineKeys } from './line-keys.ts';
-import { identifyMembers } from './members.ts';
-import type { ReadLogs, Stream } from './reader.ts';
-import { SECOND } from './time.ts';
+import { linesByMember } from './members.ts';
+import type { ReadLogs } from './reader.ts';
 
-/** A stream's moments may lack its last line by this much. */
-const MARGIN = SECOND;
-
-/** Returns true if two files cover a common time, or have no times at all. */
-function mayOverlap(streams: readonly Stream[]): boolean {
-  const periods = streams.map(({ file, moments }) => ({ file, from: moments[0] ?? 0, to: moments.at(-1) ?? 0 }));
-  return periods.some((a) => periods.some((b) => a.file < b.file && a.from <= b.to + MARGIN && b.from <= a.to + MARGIN));
+function hasCopies(lineKeys: LineKeys): boolean {
+  const all = new Float64Array([...lineKeys.values()].reduce((sum, { length }) => sum + length, 0));
+  let length = 0;
+  for (const keys of lineKeys.values()) {
+    all.set(keys, length);
+    length += keys.length;
+  }
+  return all.sort().some((key, i) => key === all[i - 1]);
 }
 
-/** Returns a function that names the member who wrote a fact. The name is empty if the logs do not tell. */
-function writerFinder(logs: ReadLogs): (fact: Fact) => string {
-  const members = identifyMembers(logs);
-  const ofFile = Map.groupBy(
-    members.all.flatMap(({ label, files }) => files.map((file) => ({ label, file }))),
-    ({ file }) => file,
-  );
-  const ofWarning = new Map(members.all.flatMap(({ label, warnings }) => warnings.map((fact) => [fact, label] as const)));
-  return (fact) => {
-    const [only, ...others] = ofFile.get(fact.file) ?? [];
-    return (others.length === 0 ? only?.label : (ofWarning.get(fact) ?? members.of(fact.by ?? '')?.label)) ?? '';
-  };
-}
-
-/** Returns how many of each fact's lines no other file has. Lines that are repeated within a file all count. The lines of `known` do not. */
-function freshCounts(facts: readonly Fact[], known: readonly Fact[], lineKeys: LineKeys): readonly (readonly [Fact, number])[] {
-  const files = [...Map.groupBy(facts, ({ file }) => file).values()];
-  if (files.length < 2 && known.length === 0) return [];
-  const counted = new Map<LineKey, number>(known.flatMap((fact) => lineKeys.get(fact) ?? []).map((key) => [key, Number.POSITIVE_INFINITY]));
-  const sizeOf = (own: readonly Fact[]): number => own.reduce((sum, fact) => sum + (lineKeys.get(fact)?.length ?? 0), 0);
-  // The longest file comes first, so that nothing remains of an excerpt from it.
-  return files
-    .toSorted((a, b) => sizeOf(b) - sizeOf(a))
-    .flatMap((own) => {
-      const inFile = new Map<LineKey, number>();
-      const isFresh = (key: LineKey): boolean => {
-        const occurrence = (inFile.get(key) ?? 0) + 1;
-        inFile.set(key, occurrence);
-        if (occurrence <= (counted.get(key) ?? 0)) return false;
-        counted.set(key, occurrence);
-        return true;
-      };
-      return own.map((fact) => [fact, lineKeys.get(fact)?.filter(isFresh).length ?? 0] as const);
+/**
+ * Gives each line to the first fact that has it, and returns how many lines each fact got. `counted` holds the lines that have been given.
+ *
+ * In an extract, repetitions are folded across the events that it lacks, so the shortest folded facts come first. A group of warnings is
+ * judged by its first and last time, so there the longest comes first, and nothing remains of an excerpt from it.
+ */
+function freshCounts(facts: readonly Fact[], lineKeys: LineKeys, counted: Set<LineKey>): readonly (readonly [Fact, number])[] {
+  const rankOf = (fact: Fact): number => (fact.type === 'warning' ? -1 : 1) * (untilOf(fact) - fact.at);
+  return facts
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((fact) => {
+      const before = counted.size;
+      for (const key of lineKeys.get(fact) ?? []) counted.add(key);
+      return [fact, counted.size - before];
     });
 }
 
 export function withoutOverlaps(logs: ReadLogs, lineKeys: LineKeys): ReadLogs {
-  const withCounts = new Set([...lineKeys.keys()].map(({ file }) => file));
-  if (!mayOverlap(logs.streams.filter(({ file }) => withCounts.has(file)))) return logs;
-  const byWriter = [...Map.groupBy(lineKeys.keys(), writerFinder(logs))];
+  if (!hasCopies(lineKeys)) return logs;
+  const members = linesByMember(logs).map((facts) => facts.filter((fact) => lineKeys.has(fact)));
+  const counts = new Map(members.flatMap((facts) => freshCounts(facts, lineKeys, new Set())));
   // An excerpt may name no member. Its lines then count only if no member's log has them.
-  const attributed = byWriter.flatMap(([writer, facts]) => (writer === '' ? [] : facts));
-  const counts = new Map(byWriter.flatMap(([writer, facts]) => freshCounts(facts, writer === '' ? attributed : [], lineKeys)));
-  const recounted = (fact: Fact): readonly Fact[] => {
+  const nobodys = [...lineKeys.keys()].filter((fact) => !counts.has(fact));
+  if (nobodys.length > 0) {
+    const attributed = new Set([...counts.keys()].flatMap((fact) => lineKeys.get(fact) ?? []));
+    for (const [fact, count] of freshCounts(nobodys, lineKeys, attributed)) counts.set(fact, count);
+  }
+  const recounted = (fact: Fact): Fact | readonly Fact[] => {
     const count = counts.get(fact);
-    if (count === undefined || count === lineKeys.get(fact)?.length) return [fact];
-    return count === 0 ? [] : [{ ...fact, count }];
+    if (count === undefined || count === countOf(fact)) return fact;
+    return count === 0 ? [] : { ...fact, count };
   };
   const streams = logs.streams.map((stream) => ({
     ...stream,
     facts: stream.facts.flatMap(recounted),
     warnings: stream.warnings.flatMap(recounted),
   }));
-  return counts.size === 0 ? logs : { ...logs, streams };
+  return { ...logs, streams };
 }

@@ -24,3 +24,6 @@ export function fileLabel(path: string): string | undefined {
   const name = path.replace(/^.*[/\\]/, '');
   return isGeneric(name) ? undefined : stemOf(name);
 }
+
+/** Returns a key that the files of one rotated log share. `wrapper` is the writer's name according to a log collector. */
+export const sourceOf = (path: string | undefined, wrapper = ''): string => `${pathWords(path ?? '').join('/')} ${wrapper}`;

@@ -1,5 +1,5 @@
 /** A member that had been removed was started again with its old data. */
-import { isStart } from '../lifetimes.ts';
+import { isStart } from '../starts.ts';
 import { SECOND } from '../time.ts';
 import { type Diagnosis, factsOf, lifetimesOf } from './finding.ts';
 

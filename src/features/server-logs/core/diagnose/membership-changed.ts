@@ -2,10 +2,10 @@
 
 import type { Fact } from '../facts.ts';
 import { learnersOf } from '../learners.ts';
-import { isStart } from '../lifetimes.ts';
 import type { Member } from '../members.ts';
 import { isRecovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
+import { isStart } from '../starts.ts';
 import { type Micros, SECOND } from '../time.ts';
 import { membershipNews } from '../voters.ts';
 import { type Change, type Diagnosed, type Diagnosis, explains, listed } from './finding.ts';

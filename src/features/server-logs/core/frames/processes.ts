@@ -2,9 +2,10 @@
 import type { NodeId } from '#raft';
 import type { FrameEvent } from '#sim';
 import { placeOf } from '../facts.ts';
-import { isExit, isStart, type ProcessLifetime } from '../lifetimes.ts';
+import type { ProcessLifetime } from '../lifetimes.ts';
 import type { Member } from '../members.ts';
 import type { ObservedRun } from '../run.ts';
+import { isExit, isStart } from '../starts.ts';
 import type { LogStep, StepDescription, ViewChange } from './step.ts';
 
 /** Returns the steps in order. A member without a log has steps only for its ends and its returns. */

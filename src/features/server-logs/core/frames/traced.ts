@@ -42,9 +42,7 @@ class TraceStepBuilder {
   constructor(run: ObservedRun) {
     this.#run = run;
     this.#nodeIds = new Map(shownMembers(run).flatMap(({ ids }, i) => ids.map((id) => [id, i + 1])));
-    // The lines of a single file are already in causal order, even if their times disagree.
-    const isOneFile = run.traced.every(({ file }) => file === run.traced[0]?.file);
-    this.lines = isOneFile ? run.traced : run.traced.toSorted((a, b) => a.at - b.at);
+    this.lines = run.traced;
     this.#arrivals = arrivalsOf(this.lines);
     this.#endTime = this.lines.reduce((latest, { at }) => Math.max(latest, at), 0);
   }

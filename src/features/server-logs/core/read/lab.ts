@@ -3,9 +3,9 @@
  * server, text) is detected, and any other needs a pattern from the user. Students write their own messages, so common phrases are matched.
  */
 import type { MemberId, Statement } from '../facts.ts';
+import type { Cue } from '../order/cues.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
 import type { OpenLine } from './open-line.ts';
-import type { AttributedStatement } from './raft-lines.ts';
 
 const PRETTY = /^(\d{5,12}) [A-Z][A-Z0-9]{2,3} S(\d{1,4}) /;
 const SERVER = /\b(?:S|server |peer |node )(\d{1,4})\b/;
@@ -33,7 +33,22 @@ function readTime(line: OpenLine, written: string): void {
   line.hasYear = true;
 }
 
-/** Reads lab lines in order. It remembers each server's term and each term's leader, because many lines omit them. */
+type Happening = 'leads' | 'campaigns' | 'gets-vote' | 'votes' | 'hears-leader' | 'steps-down' | 'other';
+
+function happeningIn(text: string, namesOther: boolean): Happening {
+  if (LEADS.test(text)) return 'leads';
+  if (CAMPAIGNS.test(text)) return 'campaigns';
+  if (namesOther && GETS_VOTE.test(text)) return 'gets-vote';
+  if (namesOther && VOTES.test(text)) return 'votes';
+  if (HEARS_LEADER.test(text)) return 'hears-leader';
+  return STEPS_DOWN.test(text) ? 'steps-down' : 'other';
+}
+
+function networkCue(by: MemberId, connected: boolean): Cue {
+  return { by, key: `${by} network ${connected}`, isRoutine: false, statements: () => [{ type: 'network', connected }] };
+}
+
+/** Reads lab lines. Their cues remember each server's term and each term's leader, because many lines omit them. */
 export class LabServers {
   readonly #pattern: RegExp | undefined;
   readonly #terms = new Map<MemberId, number>();
@@ -45,8 +60,8 @@ export class LabServers {
     this.#pattern = pattern;
   }
 
-  /** Returns the line's statements and sets its time and writer. Returns undefined if it is not a lab's line. */
-  read(line: OpenLine): readonly AttributedStatement[] | undefined {
+  /** Returns the line's cue and sets its time and writer. Returns undefined if it is not a lab's line. */
+  read(line: OpenLine): Cue | undefined {
     if (this.#pattern === undefined && !PRETTY.test(line.text)) return undefined;
     const network = NETWORK.exec(line.text.replace(PRETTY, 'test S$2 '));
     const found = PRETTY.exec(line.text);
@@ -56,7 +71,7 @@ export class LabServers {
       line.hasYear = true;
       line.writer = `S${found[2]}`;
       if (network !== null) return this.#network(line, network);
-      return this.#attributedStatements(line.writer, line.text.slice(found[0].length), undefined);
+      return this.#cueIn(line.writer, line.text.slice(found[0].length), undefined);
     }
     if (this.#pattern === undefined) return undefined;
     if (network !== null) return this.#network(line, network);
@@ -64,42 +79,58 @@ export class LabServers {
     if (parts?.member === undefined) return undefined;
     readTime(line, parts.time ?? '');
     line.writer = `S${parts.member.replace(/\D/g, '')}`;
-    return this.#attributedStatements(line.writer, parts.text ?? '', parts.term);
+    return this.#cueIn(line.writer, parts.text ?? '', parts.term);
   }
 
-  #network(line: OpenLine, found: RegExpExecArray): readonly AttributedStatement[] {
+  #network(line: OpenLine, found: RegExpExecArray): Cue {
     line.writer = `S${found[1] ?? found[3] ?? ''}`;
-    return [{ by: line.writer, says: { type: 'network', connected: found[2] === undefined } }];
+    return networkCue(line.writer, found[2] === undefined);
   }
 
-  #attributedStatements(by: MemberId, text: string, written: string | undefined): readonly AttributedStatement[] {
+  #cueIn(by: MemberId, text: string, written: string | undefined): Cue {
     const newer = STEPS_DOWN.test(text) ? NEW_TERM.exec(text)?.[1] : undefined;
-    const term = Number(newer ?? TERM.exec(text)?.[1] ?? written ?? this.#terms.get(by) ?? 0);
-    this.#terms.set(by, term);
-    return this.#statements(by, text, term).map((says) => ({ by, says }));
+    const term = newer ?? TERM.exec(text)?.[1] ?? written;
+    const other = SERVER.exec(text)?.[1];
+    const happening = happeningIn(text, other !== undefined);
+    const peer = happening === 'votes' || happening === 'gets-vote' ? `S${other}` : '';
+    return this.#cueOf(by, happening, term === undefined ? undefined : Number(term), peer);
   }
 
-  #statements(by: MemberId, text: string, term: number): readonly Statement[] {
-    const other = SERVER.exec(text)?.[1];
-    const last = { term: 0, index: 0 };
-    if (LEADS.test(text)) {
-      this.#leaders.set(term, by);
-      return [{ type: 'role', role: 'leader', term }, ...this.#following(by, by, term)];
+  #cueOf(by: MemberId, happening: Happening, written: number | undefined, peer: MemberId): Cue {
+    return {
+      by,
+      key: `${by} ${happening} ${written} ${peer}`,
+      isRoutine: happening === 'other' || happening === 'hears-leader',
+      statements: () => {
+        const term = written ?? this.#terms.get(by) ?? 0;
+        this.#terms.set(by, term);
+        return this.#statements(by, happening, term, peer);
+      },
+    };
+  }
+
+  #statements(by: MemberId, happening: Happening, term: number, peer: MemberId): readonly Statement[] {
+    switch (happening) {
+      case 'leads':
+        this.#leaders.set(term, by);
+        return [{ type: 'role', role: 'leader', term }, ...this.#following(by, by, term)];
+      case 'campaigns':
+        return [{ type: 'campaign', term: term - 1 }, { type: 'role', role: 'candidate', term }, ...this.#following(by, undefined, term)];
+      case 'gets-vote':
+        return [{ type: 'heard', pre: false, granted: true, from: peer, term }];
+      case 'votes':
+        // Some labs do not log heartbeats, so assume that a voter follows its candidate.
+        return [
+          { type: 'answered', pre: false, answer: 'cast', candidate: peer, term, last: { term: 0, index: 0 }, vote: peer },
+          ...this.#following(by, peer, term),
+        ];
+      case 'hears-leader':
+        return this.#following(by, this.#leaders.get(term), term);
+      case 'steps-down':
+        return [{ type: 'role', role: 'follower', term }, ...this.#following(by, undefined, term)];
+      case 'other':
+        return [];
     }
-    if (CAMPAIGNS.test(text)) {
-      return [{ type: 'campaign', term: term - 1 }, { type: 'role', role: 'candidate', term }, ...this.#following(by, undefined, term)];
-    }
-    if (GETS_VOTE.test(text) && other !== undefined) return [{ type: 'heard', pre: false, granted: true, from: `S${other}`, term }];
-    if (VOTES.test(text) && other !== undefined) {
-      const candidate = `S${other}`;
-      // Some labs do not log heartbeats, so assume that a voter follows its candidate.
-      return [
-        { type: 'answered', pre: false, answer: 'cast', candidate, term, last, vote: candidate },
-        ...this.#following(by, candidate, term),
-      ];
-    }
-    if (HEARS_LEADER.test(text)) return this.#following(by, this.#leaders.get(term), term);
-    return STEPS_DOWN.test(text) ? [{ type: 'role', role: 'follower', term }, ...this.#following(by, undefined, term)] : [];
   }
 
   /** Returns a `follows` statement only if the leader has changed, because heartbeats repeat it many times a second. */

@@ -35,8 +35,6 @@ export class OpenLine {
   isWrapperTime = false;
   /** How far the record's own time is from such a wrapper's time. NaN unless the line has both. */
   wrapperOffset: Micros = Number.NaN;
-  /** The record has whole seconds, and the fraction is a wrapper's. */
-  isRefined = false;
   isFatal = false;
   /** Undefined for `info` and below. The record's own level replaces a wrapper's, which may mark all of standard error. */
   level: Level | undefined;
@@ -78,7 +76,6 @@ export class OpenLine {
     this.hasYear = false;
     this.isWrapperTime = false;
     this.wrapperOffset = Number.NaN;
-    this.isRefined = false;
     this.isFatal = false;
     this.level = undefined;
     this.isCut = false;
@@ -113,7 +110,6 @@ export class OpenLine {
     const aligned = isLocal ? outer : outer + offset;
     const isRefined = stamp.precision >= SECOND && this.precision < SECOND && aligned >= inner && aligned < inner + SECOND;
     if (this.isWrapperTime) this.wrapperOffset = offset;
-    this.isRefined = isRefined;
     this.at = isRefined ? aligned : inner;
     if (!isRefined) this.precision = stamp.precision;
     this.hasZone ||= stamp.hasZone;

@@ -4,9 +4,10 @@
  */
 import { MESSAGE_TYPES, type MessageType } from '#raft';
 import type { MemberId, Place, Role, Statement } from '../facts.ts';
-import { type Micros, SECOND } from '../time.ts';
+import type { Cue } from '../order/cues.ts';
+import { mergeLines, type Timed } from '../order/merge.ts';
+import { SECOND } from '../time.ts';
 import type { OpenLine } from './open-line.ts';
-import type { AttributedStatement } from './raft-lines.ts';
 
 /** Marks a trace line. The fields may come in any order, but the long event is last, so the tag is near the start. */
 const TAG = '"tag":"trace"';
@@ -59,8 +60,28 @@ interface TracedEvent {
   readonly message: TracedMessage | undefined;
 }
 
-export interface TracedLine extends TracedEvent, Place {
-  readonly at: Micros;
+export interface TracedLine extends TracedEvent, Timed, Place {}
+
+/** A node may really send the same message twice at once, so a line counts again until the time changes. */
+function keysOf(run: readonly TracedLine[]): readonly string[] {
+  const counts = new Map<string, number>();
+  return run.map(({ at, name, by, state, message }, i) => {
+    if (at !== run[i - 1]?.at) counts.clear();
+    const key = JSON.stringify([at, name, by, state, message]);
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    return `${key} ${counts.get(key)}`;
+  });
+}
+
+/** Returns the lines without their copies. The order of a single file is causal, even if the nodes' clocks disagree, unless a node's own time goes back. */
+export function tracesInOrder(files: readonly (readonly TracedLine[])[]): readonly TracedLine[] {
+  const merged = mergeLines(files, { keysOf });
+  const [only, ...others] = files.filter(({ length }) => length > 0);
+  const latest = new Map<MemberId, number>();
+  const goesForward = ({ by, at }: TracedLine): boolean => at >= (latest.get(by) ?? at) && latest.set(by, at).has(by);
+  if (only === undefined || others.length > 0 || !only.every(goesForward)) return merged;
+  const kept = new Set(merged);
+  return only.filter((line) => kept.has(line));
 }
 
 const ROLES: ReadonlyMap<unknown, Role> = new Map([
@@ -77,17 +98,55 @@ interface Followed {
   readonly term: number;
 }
 
-/** Reads trace lines in order. It remembers each node's leader, which it infers from the appends that the node receives. */
+/** What an event shows by itself. The statements of a `plain` one do not depend on earlier events. */
+type Sign =
+  | { readonly what: 'plain'; readonly says: readonly Statement[] }
+  | { readonly what: 'start' | 'candidate' | 'leader'; readonly term: number }
+  | { readonly what: 'follower'; readonly term: number; readonly isVoter: boolean }
+  | { readonly what: 'append'; readonly term: number; readonly from: MemberId };
+
+const plain = (says: readonly Statement[]): Sign => ({ what: 'plain', says });
+
+function signOf(by: MemberId, event: Fields): Sign {
+  const term = numberOf(fieldsOf(event.state).term);
+  const message = fieldsOf(event.msg);
+  const [from, to, sent] = [idOf(message.from), idOf(message.to), numberOf(message.term)];
+  switch (event.name) {
+    case 'InitState':
+      return { what: 'start', term };
+    case 'ApplyConfChange':
+      return plain(configured(event));
+    case 'BecomeFollower':
+      return { what: 'follower', term, isVoter: idsOf(listOf(event.conf)[0]).includes(by) };
+    case 'BecomeCandidate':
+      return { what: 'candidate', term };
+    case 'BecomeLeader':
+      return { what: 'leader', term };
+    case 'SendRequestVoteRequest':
+      return plain([
+        { type: 'asked', pre: false, to, term: sent, last: { term: numberOf(message.logTerm), index: numberOf(message.index) } },
+      ]);
+    case 'SendRequestVoteResponse':
+      return plain(to === by ? [] : [answered(to, sent, message.reject === true, idOf(fieldsOf(event.state).vote))]);
+    case 'ReceiveRequestVoteResponse':
+      return plain([...higherTerm(message, term), { type: 'heard', pre: false, granted: message.reject !== true, from, term: sent }]);
+    case 'ReceiveAppendEntriesRequest':
+      return sent < term ? plain([]) : { what: 'append', term: sent, from };
+    case 'ReceiveAppendEntriesResponse':
+      return plain(higherTerm(message, term));
+    default:
+      return plain([]);
+  }
+}
+
+/** Reads trace lines. Their cues remember each node's leader, which they infer from the appends that the node receives. */
 export class TracedNodes {
   readonly #follows = new Map<MemberId, Followed>();
   /** The event of the line that was read last, or undefined if that was not a trace line. */
   event: TracedEvent | undefined;
 
-  /**
-   * Returns the line's statements, such as that a node has become the leader, or undefined if it is not a trace line. The event's node
-   * becomes the line's writer, because one file may hold all nodes.
-   */
-  read(line: OpenLine): readonly AttributedStatement[] | undefined {
+  /** Returns undefined if it is not a trace line. The event's node becomes the line's writer, because one file may hold all nodes. */
+  read(line: OpenLine): Cue | undefined {
     this.event = undefined;
     if (!line.text.startsWith('{') || !line.text.slice(0, TAG_SEARCH_LENGTH).includes(TAG)) return undefined;
     const { ts, event: written } = parsed(line.text);
@@ -103,48 +162,39 @@ export class TracedNodes {
       line.hasZone = true;
     }
     this.event = { name: nameOf(event.name), by, state: stateOf(event), message: messageOf(fieldsOf(event.msg)) };
-    return this.#statements(by, event).map((says) => ({ by, says }));
+    return this.#cueOf(by, signOf(by, event));
   }
 
-  #statements(by: MemberId, event: Fields): readonly Statement[] {
-    const term = numberOf(fieldsOf(event.state).term);
-    const message = fieldsOf(event.msg);
-    const [from, to, sent] = [idOf(message.from), idOf(message.to), numberOf(message.term)];
-    switch (event.name) {
-      case 'InitState':
+  #cueOf(by: MemberId, sign: Sign): Cue {
+    const isRoutine = sign.what === 'append' || (sign.what === 'plain' && sign.says.length === 0);
+    return { by, key: `${by} ${JSON.stringify(sign)}`, isRoutine, statements: () => this.#statements(by, sign) };
+  }
+
+  #statements(by: MemberId, sign: Sign): readonly Statement[] {
+    if (sign.what === 'plain') return sign.says;
+    const { term } = sign;
+    switch (sign.what) {
+      case 'start':
         this.#follows.delete(by);
         return [{ type: 'boot', sign: 'trace' }];
-      case 'ApplyConfChange':
-        return configured(event);
-      case 'BecomeFollower':
+      case 'follower':
         return [
-          ...this.#quorumLoss(by, term, event),
+          ...this.#quorumLoss(by, term, sign.isVoter),
           { type: 'role', role: 'follower', term },
           ...this.#following(by, this.#leaderIn(by, term), term),
         ];
-      case 'BecomeCandidate':
+      case 'candidate':
         return [{ type: 'campaign', term: term - 1 }, { type: 'role', role: 'candidate', term }, ...this.#following(by, undefined, term)];
-      case 'BecomeLeader':
+      case 'leader':
         return [{ type: 'role', role: 'leader', term }, ...this.#following(by, by, term)];
-      case 'SendRequestVoteRequest':
-        return [{ type: 'asked', pre: false, to, term: sent, last: { term: numberOf(message.logTerm), index: numberOf(message.index) } }];
-      case 'SendRequestVoteResponse':
-        return to === by ? [] : [answered(to, sent, message.reject === true, idOf(fieldsOf(event.state).vote))];
-      case 'ReceiveRequestVoteResponse':
-        return [...higherTerm(message, term), { type: 'heard', pre: false, granted: message.reject !== true, from, term: sent }];
-      case 'ReceiveAppendEntriesRequest':
-        return sent < term ? [] : this.#following(by, from, sent);
-      case 'ReceiveAppendEntriesResponse':
-        return higherTerm(message, term);
-      default:
-        return [];
+      case 'append':
+        return this.#following(by, sign.from, term);
     }
   }
 
   /** Infers a lost quorum. A leader that is still a voter steps down within its own term only if no majority answers. */
-  #quorumLoss(by: MemberId, term: number, { conf }: Fields): readonly Statement[] {
+  #quorumLoss(by: MemberId, term: number, isVoter: boolean): readonly Statement[] {
     const known = this.#follows.get(by);
-    const isVoter = idsOf(listOf(conf)[0]).includes(by);
     return known !== undefined && known.leader === by && known.term === term && isVoter ? [{ type: 'no-quorum' }] : [];
   }
 
@@ -210,5 +260,7 @@ function answered(candidate: MemberId, term: number, isRejected: boolean, vote: 
 }
 
 function higherTerm({ type, from, term }: Fields, own: number): readonly Statement[] {
-  return numberOf(term) > own ? [{ type: 'higher-term', from: idOf(from), message: nameOf(type), term: numberOf(term) }] : [];
+  return numberOf(term) > own && nameOf(type).endsWith('Resp')
+    ? [{ type: 'higher-term', from: idOf(from), message: nameOf(type), term: numberOf(term) }]
+    : [];
 }
