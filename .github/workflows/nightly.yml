@@ -15,6 +15,8 @@ permissions:
 jobs:
   # All shards share one seed, and "Re-run failed jobs" keeps it.
   seed:
+    # A copy that only publishes the page must not spend hours on tests every night.
+    if: github.event_name != 'schedule' || vars.NIGHTLY_TESTS == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:

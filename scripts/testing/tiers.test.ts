@@ -63,6 +63,15 @@ test('the command that repeats a failed stage keeps the seed, the inputs and the
   expect(repeatCommand('e2e', { all: false }, 1)).toBe('FLOTILLA_SEED=1 npm test -- --only=e2e');
 });
 
+test('the nightly workflow runs by itself only in a repository that asks for it', () => {
+  const [first, ...others] = readFileSync('.github/workflows/nightly.yml', 'utf8')
+    .split('\njobs:')[1]
+    .split(/^ {2}[\w-]+:$/m)
+    .slice(1);
+  expect(first).toContain("if: github.event_name != 'schedule' || vars.NIGHTLY_TESTS == 'true'");
+  expect(others.map((job) => job.includes('needs: seed'))).toEqual([true]);
+});
+
 test('the nightly workflow runs each of its shards with all inputs', () => {
   const workflow = readFileSync('.github/workflows/nightly.yml', 'utf8');
   const count = Number(/SHARD: .*\/(\d+)$/m.exec(workflow)[1]);
