@@ -3,6 +3,9 @@
 /** A program was called in a way that it does not support. The shell prints the message after the program's name; the exit code is 2. */
 export class UsageError extends Error {}
 
+/** A text program was given a file, which is the message. */
+export class FileOperandError extends UsageError {}
+
 export interface OptionSpec {
   /** Letters without a value. */
   readonly flags?: string;
@@ -59,5 +62,5 @@ export function optionsOf(args: readonly string[], { flags = '', valued = '', lo
 /** The text programs do not read files, so the only valid file operand is `-`, standard input. */
 export function refuseFiles(operands: readonly string[]): void {
   const file = operands.find((operand) => operand !== '-');
-  if (file !== undefined) throw new UsageError(`${file}: No such file or directory`);
+  if (file !== undefined) throw new FileOperandError(file);
 }

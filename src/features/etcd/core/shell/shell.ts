@@ -4,9 +4,10 @@ import { Running, type Task, Tasks, waitFor } from '../server/task.ts';
 import { Budget, BudgetExceeded, MAX_WORK } from './budget.ts';
 import { checkBuiltIn, help, MAX_BACKGROUND, withBackground } from './built-ins.ts';
 import { etcdctl } from './etcdctl/etcdctl.ts';
+import { whyNotRead } from './file-operands.ts';
 import { Keyboard } from './keyboard.ts';
 import { MACHINE_PROGRAMS } from './machine/programs.ts';
-import { UsageError } from './options.ts';
+import { FileOperandError, UsageError } from './options.ts';
 import { parseScript, SyntaxProblem } from './parse.ts';
 import { filled, Pipe } from './pipe.ts';
 import { PROGRAMS } from './programs.ts';
@@ -355,7 +356,8 @@ function* reportingUsage(name: string, program: Program, process: Process): Task
     return yield* program(process);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    process.stderr.writeLine(bytesOfText(`${name}: ${error.message}`));
+    const message = error instanceof FileOperandError ? whyNotRead(process.world, error.message) : error.message;
+    process.stderr.writeLine(bytesOfText(`${name}: ${message}`));
     return BAD_SYNTAX;
   }
 }

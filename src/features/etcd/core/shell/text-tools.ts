@@ -3,6 +3,7 @@ import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import type { Task } from '../server/task.ts';
 import type { Budget } from './budget.ts';
 import { Expression } from './expression.ts';
+import { whyNotRead } from './file-operands.ts';
 import { grep } from './grep.ts';
 import { readLines } from './lines.ts';
 import { type OptionSpec, type Options, optionsOf, refuseFiles, UsageError } from './options.ts';
@@ -210,11 +211,11 @@ function* wc({ args, stdin, stdout, budget }: Process): Task<number> {
   return 0;
 }
 
-function* cat({ args, stdin, stdout, stderr }: Process): Task<number> {
+function* cat({ world, args, stdin, stdout, stderr }: Process): Task<number> {
   const { rest } = optionsOf(args, {});
   const file = rest.find((each) => each !== '-' && each !== '/dev/null');
   if (file !== undefined) {
-    stderr.writeLine(`cat: ${bytesOfText(file)}: No such file or directory`);
+    stderr.writeLine(bytesOfText(`cat: ${whyNotRead(world, file)}`));
     return 1;
   }
   stdout.write(rest.length === 0 || rest.includes('-') ? yield* stdin.readAll() : '');
