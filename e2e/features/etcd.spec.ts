@@ -191,6 +191,9 @@ test('a snapshot file and the directory of a restored member show their keys', a
   await expect(snapshot.getByRole('region', { name: 'Keys at revision 5' }).getByRole('row', { name: /^city Bern/ })).toBeVisible();
   await expectNoViolation(page, ['light', 'dark'], 'opened snapshot');
   await page.reload();
+  await expect(page.getByRole('alert').filter({ hasText: 'Open them again' })).toBeVisible();
+  expect(await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name))).not.toContain('flotilla-opened-files');
+  await page.getByLabel('Choose files').setInputFiles(`${recorded}/backup.db`);
   await snapshot.getByRole('spinbutton', { name: 'Revision' }).fill('1');
   await page.keyboard.press('Enter');
   await expect(snapshot.getByText('No keys.')).toBeVisible();

@@ -1,4 +1,6 @@
 /** Logs of a real cluster: the cause, the lines that show it, and the same faults in the simulator. */
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { presetScenario, runScenario, type Scenario, writeTrace } from '#scenario';
 import { LEADER_KILLED } from '#testkit/features/server-logs/core/incident';
 import { LEADER_CRASHED } from '#testkit/features/server-logs/core/read/trace';
@@ -103,6 +105,28 @@ test('a visit to any screen deletes the expired copies of opened files', async (
   await page.clock.setFixedTime(Date.now() + 25 * 3_600_000);
   await new ClusterPage(page).open('#leader-crash');
   await expect.poll(countCopies).toBe(0);
+});
+
+test('a visit deletes the copies of etcd files that an earlier release kept, but not those of logs', async ({ page }) => {
+  const database = readFileSync('src/features/etcd/core/real/recorded-restored/backup.db');
+  const sets = { database: [...database], archive: [...gzipSync(database)], log: [...Buffer.from('became leader at term 2')] };
+  const keptAfterAdding = (added) =>
+    page.evaluate(async (files) => {
+      const resultOf = (request) => new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+      const opening = indexedDB.open('flotilla-opened-files', 1);
+      opening.onupgradeneeded = () => opening.result.createObjectStore('files');
+      const opened = await resultOf(opening);
+      const store = opened.transaction('files', 'readwrite').objectStore('files');
+      for (const [name, bytes] of Object.entries(files))
+        store.put([{ path: name, blob: new Blob([new Uint8Array(bytes)]) }], `${Date.now().toString(36)}-${name}`);
+      const ids = await resultOf(store.getAllKeys());
+      opened.close();
+      return ids.map((id) => id.split('-')[1]);
+    }, added);
+  await new ClusterPage(page).open();
+  expect(await keptAfterAdding(sets)).toHaveLength(3);
+  await page.reload();
+  await expect.poll(() => keptAfterAdding({})).toEqual(['log']);
 });
 
 test('files that are dropped on the drop zone are analysed', async ({ page }) => {

@@ -1,5 +1,5 @@
 /**
- * Copies of the files that the user has opened, so that a reload, Back and Forward can read them again. The address holds only a
+ * Copies of the logs that the user has opened, so that a reload, Back and Forward can read them again. The address holds only a
  * random id. Nothing here rejects: without a copy, a screen falls back to what its address holds.
  */
 import { type IDBPDatabase, openDB } from 'idb';
@@ -19,10 +19,13 @@ interface KeptFile {
   readonly blob?: { readonly size: number };
 }
 
+/** Ends the ids of this release, which keeps no files of etcd. Copies with other ids may hold some. */
+const ID_SUFFIX = '-2';
+
 /** An id begins with its time, so that the keys alone tell the order and the age. */
 export function newFilesId(now: number = Date.now()): string {
   const random = Array.from(crypto.getRandomValues(new Uint8Array(6)), (byte) => byte.toString(36).padStart(2, '0'));
-  return `${now.toString(36)}-${random.join('')}`;
+  return `${now.toString(36)}-${random.join('')}${ID_SUFFIX}`;
 }
 
 /** Returns the ids that are too old or too many. */
@@ -62,8 +65,14 @@ export async function deleteKeptFiles(): Promise<void> {
   await withDatabase((database) => database.clear(STORE));
 }
 
-export async function deleteExpiredFiles(): Promise<void> {
-  await withDatabase(deleteExpired);
+/** Deletes the expired copies, and those of earlier releases that are `isSecret`. */
+export async function deleteOldFiles<File extends KeptFile>(isSecret: (files: readonly File[]) => Promise<boolean>): Promise<void> {
+  await withDatabase(async (database) => {
+    await deleteExpired(database);
+    for (const id of (await database.getAllKeys(STORE)).map(String)) {
+      if (!id.endsWith(ID_SUFFIX) && (await isSecret(await database.get(STORE, id)))) await database.delete(STORE, id);
+    }
+  });
 }
 
 async function deleteExpired(database: IDBPDatabase): Promise<void> {

@@ -118,7 +118,12 @@ export const REAL_LOG_EN = {
       text: 'The data directory of a member that was restored from a snapshot, and then took more writes.',
     },
     namedExample: (title: string) => `Example: ${title}`,
-    noExample: 'This example could not be loaded. Check the address and the network, and reload the page.',
+    privacy: 'Nothing leaves your browser.',
+    noCopy: 'These files can hold secrets, so it stores no copy of them.',
+    missing: {
+      'no-example': 'This example could not be loaded. Check the address and the network, and reload the page.',
+      'not-kept': 'The files in this address are no longer open. Open them again.',
+    },
   },
   choose: 'Choose files',
   chooseFolder: 'Choose a folder',

@@ -106,7 +106,12 @@ export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
     aboutExamples: '这些文件由真实的 etcd 服务器写入。',
     example: { title: '从快照恢复的成员', text: '一个成员的数据目录：它从快照恢复，之后又接受了几次写入。' },
     namedExample: (title) => `示例：${title}`,
-    noExample: '无法加载这个示例。请检查地址和网络，然后重新加载页面。',
+    privacy: '任何内容都不会离开浏览器。',
+    noCopy: '这些文件可能含有机密，因此浏览器不会保存它们的副本。',
+    missing: {
+      'no-example': '无法加载这个示例。请检查地址和网络，然后重新加载页面。',
+      'not-kept': '此地址对应的文件已不再打开。请再次打开它们。',
+    },
   },
   choose: '选择文件',
   chooseFolder: '选择文件夹',

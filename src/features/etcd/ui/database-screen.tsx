@@ -2,7 +2,7 @@
 
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { NotKeptNote, RecordingHead } from '#ui/kit/recording.ts';
+import { RecordingHead } from '#ui/kit/recording.ts';
 import { ScreenPage } from '#ui/kit/screens.ts';
 import type { Database, OpenedSources, RealStore } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -56,15 +56,9 @@ export function Warnings({ files }: { readonly files: OpenedSources }) {
   ));
 }
 
-/** Names the files that were given but not read, and says if a reload would lose the others. */
+/** Names the files that were given but not read. */
 export function Skipped() {
   const { storeFiles: words } = useWords(ETCD_WORDS);
   const skipped = useOpenedLog(({ files }) => files?.unused) ?? [];
-  const isKept = useOpenedLog((opened) => opened.isKept);
-  return (
-    <>
-      {skipped.length > 0 && <p className={styles.hint}>{words.skipped(skipped.join(', '))}</p>}
-      {!isKept && <NotKeptNote />}
-    </>
-  );
+  return skipped.length > 0 && <p className={styles.hint}>{words.skipped(skipped.join(', '))}</p>;
 }

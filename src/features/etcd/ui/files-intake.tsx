@@ -7,7 +7,6 @@ import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker } from '#ui/kit/files.ts';
 import { Alert, Card, Cards, Crumbs, DropZone, Page, Section } from '#ui/kit/pages.ts';
-import { KeptFilesNote } from '#ui/kit/recording.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { EXAMPLE_ID, leaveLog, openLog, useOpenedLog } from './opened-log.ts';
 import { problemOf } from './reading.ts';
@@ -24,12 +23,16 @@ export function FilesIntake(): ReactNode {
   };
   return (
     <Page title={words.title} lead={words.about}>
-      {problem !== undefined && <Alert>{problem === 'no-example' ? words.noExample : problemText(problem)}</Alert>}
+      {problem !== undefined && <Alert>{typeof problem === 'string' ? words.missing[problem] : problemText(problem)}</Alert>}
       <DropZone
         title={words.drop}
         text={words.kinds}
         onDrop={drop}
-        note={<KeptFilesNote />}
+        note={
+          <>
+            <strong>{words.privacy}</strong> {words.noCopy}
+          </>
+        }
         links={
           <ManualLink page="etcd" section="opening-the-files-of-a-real-etcd">
             {words.limits}

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import { type Input, type Source, sourcesOfFiles } from '#input';
 import { exampleId, isExampleId } from '#page/example-files.ts';
-import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
+import { FILES_PARAMETER, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate } from '#page/route.ts';
 import { Part } from '#session';
 import { isMemberFile, type OpenedSources, openSources, type Stage } from '../core/index.ts';
@@ -14,15 +14,13 @@ interface Opened {
   readonly done: { readonly stage: Stage; readonly fraction: number } | undefined;
   readonly files: OpenedSources | undefined;
   /** Why there are none. */
-  readonly problem: Problem | 'no-example' | undefined;
+  readonly problem: Problem | 'no-example' | 'not-kept' | undefined;
   /** The entry that a link led to; else the last one is shown. */
   readonly index: number | undefined;
   /** The link's payload, if the files came from one. */
   readonly link: string | undefined;
-  /** Names the browser's copy of the files in the address. */
+  /** Names the files in the address. */
   readonly filesId: string | undefined;
-  /** False if there is no such copy. */
-  readonly isKept: boolean;
 }
 
 const NOTHING: Opened = {
@@ -32,7 +30,6 @@ const NOTHING: Opened = {
   index: undefined,
   link: undefined,
   filesId: undefined,
-  isKept: true,
 };
 const SCREEN = 'etcd-files';
 export const EXAMPLE_ID: string = exampleId('restored');
@@ -40,6 +37,9 @@ export const EXAMPLE_ID: string = exampleId('restored');
 const store = create<Opened>(() => NOTHING);
 
 export const useOpenedLog = store;
+
+/** The files of this visit by their ids, for Back and Forward. They can hold secrets, so the browser stores no copy. */
+const chosen = new Map<string, readonly Source[]>();
 
 /** Of the files that were opened last. */
 let running = new AbortController();
@@ -59,23 +59,22 @@ export async function openLog(sources: readonly Source[], index?: number, link?:
   if (sources.length === 0) return;
   if (link !== undefined) return read(sources, { index, link });
   const filesId = newFilesId();
+  chosen.set(filesId, sources);
   const replace = currentRoute().screen === SCREEN && store.getState().files === undefined;
   const reading = read(sources, { index, filesId });
   navigate({ screen: SCREEN, parameters: { [FILES_PARAMETER]: filesId } }, { replace });
   await reading;
-  const isOpen = () => store.getState().filesId === filesId && store.getState().files !== undefined;
-  if (isOpen() && !(await keepFiles(filesId, sources)) && isOpen()) store.setState({ isKept: false });
 }
 
-/** Reads the example, or the browser's copy of files that were open earlier. */
+/** Reads the example, or files that were open earlier in this visit. */
 export async function reopenFiles(filesId: string): Promise<void> {
   closeLog();
   store.setState({ filesId });
   const isExample = isExampleId(filesId);
-  const sources = await (isExample ? exampleFiles(filesId) : keptFiles<Source>(filesId));
+  const sources = isExample ? await exampleFiles(filesId) : chosen.get(filesId);
   if (store.getState().filesId !== filesId) return;
   if (sources !== undefined) await read(sources, { filesId });
-  else if (isExample) store.setState({ problem: 'no-example' });
+  else store.setState({ problem: isExample ? 'no-example' : 'not-kept' });
 }
 
 async function exampleFiles(filesId: string): Promise<readonly Source[] | undefined> {

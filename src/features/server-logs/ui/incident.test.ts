@@ -1,4 +1,5 @@
 /** The page's calls to the log worker, over a real message channel. */
+import { readFileSync } from 'node:fs';
 import { expose } from 'comlink';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as keptFiles from '#page/kept-files.ts';
@@ -11,13 +12,13 @@ const SOURCES = Object.entries(LEADER_KILLED).map(([path, lines]) => ({ path, bl
 const reached = (state) => vi.waitFor(() => expect(useIncident.getState()).toMatchObject(state), 10_000);
 const failing = () => Promise.reject(new RangeError('out of memory'));
 
-function read(analysis) {
+function read(analysis, sources = SOURCES) {
   const { port1, port2 } = new MessageChannel();
   expose(analysis, port2);
   vi.stubGlobal('Worker', function fakeWorker() {
     return Object.assign(port1, { terminate: () => port1.close() });
   });
-  readSources(SOURCES);
+  readSources(sources);
   return port1;
 }
 
@@ -31,6 +32,16 @@ afterEach(() => {
   openOtherLogs();
   vi.unstubAllGlobals();
   vi.restoreAllMocks();
+});
+
+test('logs are kept for a reload, but not together with a database', async () => {
+  const database = { path: 'db', blob: new Blob([readFileSync('src/features/etcd/core/real/recorded-restored/backup.db')]) };
+  read(new Analysis(), [...SOURCES, database]);
+  await reached({ link: expect.any(String), isKept: false });
+  expect(keptFiles.keepFiles).not.toHaveBeenCalled();
+  read(new Analysis(), [...SOURCES, { path: 'notes.md', blob: new Blob(['notes']) }]);
+  await reached({ link: expect.any(String), isKept: false });
+  expect(keptFiles.keepFiles).toHaveBeenCalledOnce();
 });
 
 test('lines that are requested together are quoted in one pass', async () => {

@@ -2,7 +2,7 @@
 
 import { proxy, type Remote, wrap } from 'comlink';
 import { create } from 'zustand';
-import type { Input, InputFile, Source } from '#input';
+import { type Input, type InputFile, mayHoldEtcdData, type Source } from '#input';
 import { isExampleId } from '#page/example-files.ts';
 import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
@@ -83,7 +83,9 @@ export function readSources(sources: readonly Source[]): void {
   const filesId = newFilesId();
   const replace = currentRoute().screen === 'log-analysis' && store.getState().report === undefined;
   void load(sources, { filesId }).then(async (hasReport) => {
-    const isKept = hasReport && (await keepFiles(filesId, sources));
+    // A bundle of logs may include a database, which must not stay in the browser.
+    const isAllText = store.getState().report?.skipped.length === 0;
+    const isKept = hasReport && (isAllText || !(await mayHoldEtcdData(sources))) && (await keepFiles(filesId, sources));
     if (store.getState().filesId === filesId) store.setState({ isKept });
   });
   navigate({ screen: 'log-analysis', parameters: { [FILES_PARAMETER]: filesId } }, { replace });
