@@ -1,4 +1,6 @@
 /** Where a person is never gets lost: the address follows, reload and back come back, a bad link does no harm, and there are many ways to send one. */
+
+import { decodeLink, presetScenario } from '#scenario';
 import { ClusterPage } from './support/cluster-page.ts';
 import { dialogs, header, presenter, scenarioNamed } from './support/controls.ts';
 import { letFall, readQr } from './support/handing.ts';
@@ -167,4 +169,18 @@ test('a run that is too long for a link is there after a reload, and when the ba
   await expect(scenarioNamed(page, 'Long')).toBeVisible();
   await cluster.settled();
   expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
+});
+
+test('a new cluster takes the in-flight window and the entries that compaction keeps', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election');
+  await page.locator('header').getByText('New / Open…').click();
+  await page.getByRole('button', { name: /^New cluster/ }).click();
+  await page.getByText('More options').click();
+  await page.getByLabel('In-flight window').fill('2');
+  await page.getByLabel('Entries kept by compaction').fill('0');
+  await cluster.button('Create').click();
+  await expect(page).toHaveURL(/#v1\//);
+  const { scenario } = (await decodeLink(new URL(page.url()).hash, presetScenario)).value;
+  expect(scenario.cluster).toMatchObject({ maxInflightMsgs: 2, catchUpEntries: 0 });
 });

@@ -274,9 +274,10 @@ test('a vote above a narrow log is joined to its own row', async ({ page }) => {
   }
 });
 
-test('Open… in the header leads to opening a file', async ({ page }) => {
+test('the header’s button says that it leads to a new cluster and to opening a file', async ({ page }) => {
   await new ClusterPage(page).open('#calm-election?step=30', 'learn');
-  await page.locator('header').getByText('Open…').click();
+  await page.locator('header').getByText('New / Open…').click();
+  await expect(page.getByRole('dialog').getByText(/^New cluster/)).toBeInViewport();
   await expect(page.getByRole('dialog').getByText(/^Open a file/)).toBeInViewport();
 });
 

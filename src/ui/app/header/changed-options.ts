@@ -18,6 +18,8 @@ function fieldsOf(words: Words, cluster: ClusterSetup): readonly (readonly [labe
     [words.leaseReads, cluster.leaseReads],
     [words.asyncStorageWrites, cluster.asyncStorageWrites],
     [words.snapshotEvery, cluster.snapshotEvery],
+    [words.catchUpEntries, cluster.catchUpEntries],
+    [words.maxInflightMsgs, cluster.maxInflightMsgs],
     [words.quota, cluster.quotaBytes / 1_024],
     [words.retention, cluster.compactionRetention / 1_000_000],
     [words.revisions, cluster.compactionRevisions],
@@ -36,6 +38,6 @@ export function changedOptions(words: Words, cluster: ClusterSetup, defaults: Cl
   const changed = fieldsOf(words, cluster)
     .filter(([, value], position) => value !== usual[position]?.[1])
     .map(([label, value]) => (value === true ? label : value === false ? words.switchedOff(label) : words.setTo(label, `${value}`)));
-  // These have no fields, and only the button for etcd's defaults sets them.
+  // This option has no field, and only the button for etcd's defaults sets it.
   return cluster.maxSizePerMsg === defaults.maxSizePerMsg ? changed : [...changed, words.etcdLimits];
 }

@@ -9,6 +9,8 @@ import styles from './new-cluster-dialog.module.css';
 
 const MOST_RETRIES = 9;
 const MOST_SNAPSHOT_EVERY = 10_000;
+const MOST_CATCH_UP_ENTRIES = 1_000_000;
+const MOST_INFLIGHT_MESSAGES = 4_096;
 const SEGMENTS = [1_024, 4_096, 16_384, 65_536] as const;
 /** Of a database that is full soon: 1 GiB, in KiB. */
 const MOST_QUOTA = 1_048_576;
@@ -109,6 +111,7 @@ export function ClusterFields({ chosen, choose, hasLearners, onStickiness }: Clu
         onChange={(on) => choose({ asyncStorageWrites: on })}
       />
       <SnapshotInterval chosen={chosen} choose={choose} />
+      <CatchUpFields chosen={chosen} choose={choose} />
       {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
       <Retries chosen={chosen} choose={choose} />
@@ -149,6 +152,30 @@ function SnapshotInterval({ chosen: { snapshotEvery }, choose }: FieldsProps): R
       high={MOST_SNAPSHOT_EVERY}
       onChange={(entries) => choose({ snapshotEvery: entries })}
     />
+  );
+}
+
+/** The options that decide how a follower catches up. */
+function CatchUpFields({ chosen: { catchUpEntries, maxInflightMsgs }, choose }: FieldsProps): ReactNode {
+  const { newCluster: words } = useText();
+  return (
+    <>
+      <Count
+        label={words.catchUpEntries}
+        hint={words.catchUpEntriesMean}
+        value={catchUpEntries}
+        high={MOST_CATCH_UP_ENTRIES}
+        onChange={(entries) => choose({ catchUpEntries: entries })}
+      />
+      <Count
+        label={words.maxInflightMsgs}
+        hint={words.maxInflightMsgsMean}
+        value={maxInflightMsgs}
+        low={1}
+        high={MOST_INFLIGHT_MESSAGES}
+        onChange={(messages) => choose({ maxInflightMsgs: messages })}
+      />
+    </>
   );
 }
 
