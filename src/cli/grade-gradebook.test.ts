@@ -281,3 +281,13 @@ test.each(['Total,,7', ',Average,7'])('the row "%s" is not a student', async (ro
   expect(out).toContain('1 of 2 students');
   expect(written).toBe(`Id,Name,HW0,Week 3\n101,Ada,3,1\n102,Sum,4,\n${row},\n`);
 });
+
+test('--same regrades a question whose key and text were corrected', async () => {
+  const items = ASSIGNMENT.items.with(0, { ...change, text: 'One vote is forgotten.', outcome: 'harmless' });
+  const documents = { 'a.json': { ...ASSIGNMENT, items }, 'old.json': ASSIGNMENT, 'r.json': resultOf('1', 0) };
+  const folder = folderWith(Object.fromEntries(Object.entries(documents).map(([name, each]) => [name, writeDocument(each)])));
+  const grade = (...options) => flotilla(['grade', ...options, ...Object.keys(documents).map((name) => join(folder, name))]);
+  expect((await grade()).out).toMatch(/ 0\/3 .*Is it the same question\? If so, use --same 1\.1\./s);
+  expect((await grade('--same', '1.1')).out).toContain(' 1/3 ');
+  expect((await grade('--same', '2.1')).errors).toContain('no result answers an earlier wording');
+});

@@ -98,6 +98,9 @@ export function remarksOf({ book, returned, unusedLines = [] }: Grading): readon
       book.rejected.map((each) => `  ${labelOf(each)}: ${each.source}: ${rejectionText('en', each)}`),
     ),
     ...part(notes.title, [
+      ...book.corrections.flatMap(({ key, earlierText, text, isSame }) =>
+        isSame ? [] : `  ${notes.correction(key, earlierText, text)} If so, use --same ${key}.`,
+      ),
       ...changedQuestionLines(WORDS, book).map((line) => `  ${line}`),
       ...[...book.notes.filter((note) => !isAboutQuestion(note)), ...(returned?.differences ?? [])].map(noteLine),
     ]),

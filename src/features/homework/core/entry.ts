@@ -3,6 +3,7 @@ import type { InputProblem } from '#input';
 import { plainOf } from '#scenario';
 import { type DocumentProblem, isResult, type ReadDocument } from './documents.ts';
 import { type Mark, marksOf, scoreOf } from './marks.ts';
+import { pairPossibleQuestions } from './question-identity.ts';
 import { type ChangedQuestion, carryResult, type Versions } from './versions.ts';
 import type { Worksheet } from './worksheet.ts';
 
@@ -56,6 +57,8 @@ export interface Submission {
   readonly claimed?: number;
   /** Present if the result is for another version: its answered questions that this version lacks. */
   readonly changed?: readonly ChangedQuestion[];
+  /** By key: the mark of each `successor` in `changed`, which counts if the teacher says that it is the same question. */
+  readonly successorMarks?: Readonly<Record<string, Mark>>;
   /** One mark per task of the worksheet. */
   readonly marks: readonly Mark[];
 }
@@ -68,6 +71,15 @@ export function rejectionOf(received: Received & { readonly ok: false }): Reject
   if ('notSearched' in received) return { source, kind: 'not-searched', format: received.notSearched };
   if ('failure' in received) return { source, kind: 'failed', detail: received.failure };
   return { source, kind: 'damaged', problem: received.problem };
+}
+
+/** Counts the answers to the changed questions whose successors have these digests. */
+export function withSameQuestions({ successorMarks, ...file }: Submission, { tasks }: Worksheet, digests: readonly string[]): Submission {
+  const accepted = file.changed?.filter(({ successor }) => successor && digests.includes(successor.digest)) ?? [];
+  if (accepted.length === 0) return file;
+  const keys = accepted.map(({ successor }) => successor?.key);
+  const marks = tasks.map(({ key }, at) => ((keys.includes(key) && successorMarks?.[key]) || file.marks[at]) as Mark);
+  return { ...file, marks, changed: file.changed?.filter((each) => !accepted.includes(each)) ?? [] };
 }
 
 /** Never throws, so that one result cannot stop the others. */
@@ -83,7 +95,13 @@ export async function entryOf(sheet: Worksheet, received: Received, versions: Ve
     if (document.assignment !== sheet.fingerprint) {
       const carried = carryResult(sheet, document, versions);
       if (carried === undefined) return { source, kind: 'foreign', student, title };
-      return { ...marked, changed: carried.changed, marks: await marksOf(sheet, carried.result) };
+      const submission = { ...marked, changed: carried.changed, marks: await marksOf(sheet, carried.result) };
+      const successors = carried.changed.flatMap(({ successor }) => successor?.key ?? []);
+      const whole = successors.length === 0 ? undefined : carryResult(sheet, document, versions, pairPossibleQuestions);
+      if (whole === undefined) return submission;
+      const marks = await marksOf(sheet, { ...whole.result, solutions: {} });
+      const ofSuccessors = sheet.tasks.flatMap(({ key }, at) => (successors.includes(key) ? [[key, marks[at]]] : []));
+      return { ...submission, successorMarks: Object.fromEntries(ofSuccessors) };
     }
     const unknown = Object.keys({ ...document.answers, ...document.solutions }).find((key) => !(key in sheet.questions));
     if (unknown !== undefined) return { source, kind: 'damaged', problem: { code: 'bad-field', field: `answers.${unknown.slice(0, 20)}` } };

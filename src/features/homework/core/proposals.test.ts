@@ -16,9 +16,10 @@ test.each([
   ['a name in the other order', ['11,Li Wei', '27,Wei Li'], '27,Li Wei'],
   ['other accents', ['11,Nguyễn Văn Hùng', '27,Nguyễn Văn Hưng'], '27,Nguyễn Văn Hùng'],
   ['other vowel signs', ['11,करण', '27,किरण'], '27,किरण'],
+  ['pinyin with the first initial', ['11,安欧', '27,王芳'], '27,An Ou'],
   ['pinyin', ['11,张晓明', '27,王芳'], '27,Xiaoming Zhang'],
 ])('an id preselects nobody while %s fits a student without a result, who is named', (_what, students, result) => {
-  expect(proposalFor(students, result)).toContain(`The name resembles that of ${students[0].slice(3)} (11).`);
+  expect(proposalFor(students, result)).toMatch(new RegExp(`The name (?:resembles that of|fits) .*${students[0].slice(3)} \\(11\\)`));
 });
 
 const CLASS = ['101,Ann Lee', '102,Bo Lee', '110,Cy Diaz', '345,王芳'];

@@ -41,7 +41,7 @@ export interface Situation {
   readonly disputed: ReadonlySet<string>;
 }
 
-/** What one result says about its author. */
+/** The evidence that one result gives about its author. */
 interface Claim {
   readonly file: Submission;
   readonly evidence: Evidence;

@@ -153,3 +153,14 @@ test('a result of version 2 does not describe its runs, and is regraded with the
   const book = await bookOf(sheet, [stored], await versionsOf(sheet.assignment, [second], fetchProgram));
   expect(verdictsOn(book, '1.1')).toEqual(['right']);
 });
+
+test('a question whose key and text are both corrected is regraded once the teacher says that it is the same', async () => {
+  const sheet = await sheetOf(await corrected([FIRST], (items) => swapKey(rewrite('electoin', 'election')(items))));
+  const first = await sheetOf(FIRST);
+  const results = ['1', '2'].map((answer) => ({ ...emptyResult(first, `s${answer}`, ''), answers: { 1.1: answer } }));
+  const entries = await Promise.all(results.map((document) => entryOf(sheet, { ok: true, source: document.student, document })));
+  const asking = new Gradebook(sheet, entries);
+  expect([verdictsOn(asking, '1.1'), asking.corrections]).toMatchObject([['unanswered', 'unanswered'], [{ key: '1.1', isSame: false }]]);
+  const book = new Gradebook(sheet, entries, { sameQuestions: [asking.corrections[0].digest] });
+  expect([verdictsOn(book, '1.1'), book.notes]).toEqual([['right', 'wrong'], []]);
+});

@@ -11,7 +11,7 @@ import {
   withQuestions,
   withVersion,
 } from './format.ts';
-import { movedAnswer, pairQuestions } from './question-identity.ts';
+import { digestOf, movedAnswer, pairPossibleQuestions, pairQuestions } from './question-identity.ts';
 import { BrokenLessonError, emptyResult, type Worksheet, worksheetOf } from './worksheet.ts';
 
 /** The questions of other versions, by fingerprint. */
@@ -65,6 +65,15 @@ function asksSame(item: Item | undefined, other: Item): boolean {
 export interface ChangedQuestion {
   readonly key: string;
   readonly text: string;
+  /** The question of this version that may be a correction of it. */
+  readonly successor?: Successor;
+}
+
+export interface Successor {
+  readonly key: string;
+  readonly text: string;
+  /** Identifies the two questions, so that the teacher's decision lapses if either changes. */
+  readonly digest: string;
 }
 
 interface CarriedResult {
@@ -82,10 +91,10 @@ function questionsOf(result: Result, seed: number, versions: Versions): Question
 }
 
 /** Rewrites a result of another version for this one. Returns undefined if it belongs to another assignment, or to an unknown version. */
-export function carryResult(sheet: Worksheet, from: Result, versions: Versions): CarriedResult | undefined {
+export function carryResult(sheet: Worksheet, from: Result, versions: Versions, pairing = pairQuestions): CarriedResult | undefined {
   const { seed, title } = sheet.assignment;
   const asked = questionsOf(from, seed, versions);
-  const keys = pairQuestions(asked ?? {}, sheet.questions);
+  const keys = pairing(asked ?? {}, sheet.questions);
   // A copy that became another assignment has the same seed.
   if (asked === undefined || (keys.size === 0 && from.title !== title)) return undefined;
   const premises = from.premises?.flatMap((key) => keys.get(key) ?? []) ?? [];
@@ -98,9 +107,18 @@ export function carryResult(sheet: Worksheet, from: Result, versions: Versions):
     if (answer !== undefined) result.answers[key] = movedAnswer(answer, before, now);
     if (answer !== undefined && before.variant !== now.variant) otherVariants[key] = before;
   }
-  const changed = Object.keys({ ...from.answers, ...from.solutions }).flatMap((key) =>
-    keys.has(key) ? [] : { key, text: plainOf(asked[key]?.text ?? '', ' ') },
-  );
+  const possible = pairPossibleQuestions(asked, sheet.questions);
+  const changed = Object.keys({ ...from.answers, ...from.solutions }).flatMap((old): ChangedQuestion | [] => {
+    if (keys.has(old)) return [];
+    const key = possible.get(old) ?? '';
+    const [before, now] = [asked[old], sheet.questions[key]];
+    const digest = digestOf(...[before, now].map((each) => [each?.run, each?.text, each?.choices]));
+    return {
+      key: old,
+      text: plainOf(before?.text ?? '', ' '),
+      ...(now && { successor: { key, text: plainOf(now.text ?? '', ' '), digest } }),
+    };
+  });
   // A version that was edited as a file has other variants. An answer stays with the one that it was given for.
   const hasOtherVariants = Object.keys(otherVariants).length > 0;
   return {

@@ -155,12 +155,27 @@ export function Notes({ book, differences, decisions, onChoose }: NotesProps & D
   const notes = book.notes
     .filter((note) => !isAboutQuestion(note) && !isAboutRow(note))
     .sort((a, b) => Number(needsDecision(b)) - Number(needsDecision(a)));
-  const { preferred = [] } = decisions;
+  const { preferred = [], sameQuestions = [] } = decisions;
   const all = useWords(HOMEWORK_WORDS).homework;
   const { notes: words } = all;
   return (
     <Section title={words.title} className={shared.section}>
       <Findings>
+        {book.corrections.map(({ key, text, earlierText, digest, isSame }) => (
+          <li key={digest}>
+            {words.correction(key, earlierText, text)}
+            <label className={styles.counts}>
+              <input
+                type="checkbox"
+                checked={isSame}
+                onChange={() =>
+                  onChoose({ sameQuestions: isSame ? sameQuestions.filter((each) => each !== digest) : [...sameQuestions, digest] })
+                }
+              />
+              {words.sameQuestion}
+            </label>
+          </li>
+        ))}
         {changedQuestionLines(all, book).map((line) => (
           <li key={line}>{line}</li>
         ))}

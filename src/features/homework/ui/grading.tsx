@@ -73,7 +73,7 @@ function Grades({ outcome, choices, onChoose }: { readonly outcome: Outcome } & 
     <>
       {list !== undefined && <ConfirmRows book={book} list={list} choices={choices} onChoose={onChoose} />}
       <div className={styles.attention}>
-        {(differences.length > 0 || !book.notes.every(isAboutRow)) && (
+        {(differences.length + book.corrections.length > 0 || !book.notes.every(isAboutRow)) && (
           <Notes book={book} differences={differences} decisions={choices} onChoose={onChoose} />
         )}
         {book.rejected.length > 0 && <Rejections rejected={book.rejected} />}
