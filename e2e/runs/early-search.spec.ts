@@ -32,3 +32,17 @@ test('in the picker of a lecture’s parts', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toContainText(['Live run']);
 });
+
+test('the unfiltered list never stands under a query', async ({ page }) => {
+  await page.goto(`./#lecture?lecture=${await deflate(JSON.stringify({ version: 2, title: 'Week 3', parts: [] }))}`);
+  await page.getByRole('button', { name: 'Edit a copy' }).click();
+  await teach(page).addPart.click();
+  await page.getByRole('searchbox').fill('hibernating regions');
+  expect(await page.getByRole('dialog').textContent()).not.toContain('Leader crash');
+
+  await page.goto('./#calm-election');
+  await page.reload();
+  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await page.getByRole('dialog').locator('input').first().fill('hibernating regions');
+  expect(await page.getByRole('dialog').textContent()).not.toContain('Leader crash');
+});

@@ -18,6 +18,7 @@ export const EXPERIMENTS = {
       load: async () => (await load()).ExperimentScreen,
     },
   ],
+  searchEntries: async () => (await import('./ui/search-entries.ts')).SEARCH_ENTRIES,
   runMany: async (comparison) => (await import('./ui/launch.ts')).launchComparison(comparison),
   experimentSlides: async () => (await load()).SLIDES,
   app: { parameters: ['embed'], fragment: /^#experiment\b/, load: async () => (await load()).ExperimentEmbed },

@@ -142,3 +142,15 @@ test.each(['time', 'term'])('the variants in a plot of %s differ without colour'
   const drawn = Array.from({ length: 24 }, (_, variant) => JSON.stringify(draw(variant, { ...FILE_PALETTE, series: [] })));
   expect(new Set(drawn).size).toBe(24);
 });
+
+test('the headline of the slow follower is not about its control group', () => {
+  const report = reportOf('slow-follower', 3);
+  expect(report.summary).toMatch(/^With one slow follower among 3 nodes, half of the writes/);
+  expect(report.headline(report.labels.length - 1)).toMatch(/^With 3 healthy nodes/);
+});
+
+test('the page names the measure and the unit of each column of the CSV', () => {
+  expect(reportOf('figure-16-bottom', 1).csvColumns).toContain(
+    'Its column “downtime” is the plot’s “Time without a leader”, in milliseconds.',
+  );
+});

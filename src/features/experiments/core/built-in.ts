@@ -16,6 +16,8 @@ export interface BuiltIn {
   readonly id: BuiltInId;
   readonly source: string;
   readonly isLogarithmic?: true;
+  /** Every variant but the last, which is the control group, has a slow follower. */
+  readonly hasSlowFollower?: true;
   /** Names the title that it gets when something else is compared. */
   readonly subject?: keyof typeof EXPERIMENT_WORDS.en.experiments.question;
   /** The following refer to the first measure. */
@@ -178,7 +180,7 @@ export const BUILT_IN: readonly BuiltIn[] = [
     published: [430, 470, 630].map((value, count) => ({ variant: FAILURES[count] ?? '', statistic: 'mean', value })),
   },
   { ...builtIn('commit-latency', commitLatency(), SIZE_LABELS), subject: 'write' },
-  builtIn('slow-follower', SLOW_FOLLOWER, { ...SIZE_LABELS, [HEALTHY]: ZH.healthyNodes(3) }),
+  { ...builtIn('slow-follower', SLOW_FOLLOWER, { ...SIZE_LABELS, [HEALTHY]: ZH.healthyNodes(3) }), hasSlowFollower: true },
   { ...builtIn('pre-vote', PRE_VOTE, { 'PreVote off': `PreVote ${ZH.off}`, 'PreVote on': `PreVote ${ZH.on}` }), subject: 'rejoin' },
 ];
 

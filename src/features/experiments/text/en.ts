@@ -31,6 +31,7 @@ export const EXPERIMENTS_EN = {
   builtInTitle: 'Prepared experiments',
   failedNodes: (count: number) => `${count} failed ${count === 1 ? 'node' : 'nodes'}`,
   healthyNodes: (count: number) => `${count} healthy nodes`,
+  oneIsSlow: (nodes: string): string => `one slow follower among ${nodes}`,
   cards: {
     'figure-16-top': { title: 'Random timeouts', text: 'How much randomness prevents split votes? (Figure\u00a016)' },
     'figure-16-bottom': { title: 'Shorter timeouts', text: 'How quickly can a leader be replaced? (Figure\u00a016)' },
@@ -211,6 +212,9 @@ export const EXPERIMENTS_EN = {
   copied: 'Copied.',
   notCopied: 'The browser refuses to copy. Select the text and copy it.',
   save: (format: string): string => `Save as ${format}`,
+  csvColumns: (columns: readonly string[]): string => `The CSV has a row for each run. ${columns.join(' ')}`,
+  csvColumn: (name: string, title: string | undefined, isTime: boolean): string =>
+    `Its column “${name}” is ${title === undefined ? 'that measure' : `the plot’s “${title}”`}${isTime ? ', in milliseconds' : ''}.`,
   noPng: 'The browser cannot make a PNG. Save as SVG instead.',
   link: {
     later: 'This version of Flotilla does not know this experiment. The link may come from a newer one.',

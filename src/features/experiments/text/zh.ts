@@ -20,6 +20,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   builtInTitle: '内置实验',
   failedNodes: (count) => `${count} 个故障节点`,
   healthyNodes: (count) => `${count} 个正常节点`,
+  oneIsSlow: (nodes) => `${nodes}中有一个慢跟随者`,
   cards: {
     'figure-16-top': { title: '随机的超时', text: '需要多少随机性才能避免选票瓜分？（图 16）' },
     'figure-16-bottom': { title: '更短的超时', text: '领导者最快多久能被替换？（图 16）' },
@@ -181,6 +182,9 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   copied: '已复制。',
   notCopied: '浏览器拒绝复制。请选中文本后手动复制。',
   save: (format) => `保存为 ${format}`,
+  csvColumns: (columns) => `CSV 中每次运行占一行。${columns.join('')}`,
+  csvColumn: (name, title, isTime) =>
+    `“${name}”列是${title === undefined ? '同名的指标' : `图中的“${title}”`}${isTime ? '，单位为毫秒' : ''}。`,
   noPng: '浏览器无法生成 PNG。请保存为 SVG。',
   link: {
     later: '此版本的 Flotilla 无法识别这个实验。链接可能来自更新的版本。',

@@ -63,6 +63,7 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
           <Button onClick={() => save(`${stem}.csv`, BYTE_ORDER_MARK + resultCsv(report.result), 'text/csv')}>{words.save('CSV')}</Button>
           <Button onClick={saveText}>{words.save('.raft')}</Button>
         </div>
+        <p className={styles.note}>{report.csvColumns}</p>
         <DownloadHint />
         <p role="status">
           {message}

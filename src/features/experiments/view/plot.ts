@@ -20,6 +20,7 @@ interface PlotPicture {
 
 /** Pixels. */
 const [WIDTH, HEADER, PLOT, LINE, MARGIN, FONT, NOTE_FONT] = [960, 64, 480, 24, 16, 16, 15];
+const [WIDE_PLOT, WIDE_FONT] = [394, 18];
 const VIOLATION = '#b00020';
 
 function escaped(text: string): string {
@@ -49,7 +50,7 @@ function wrapped(text: string, font: number): readonly string[] {
 
 /** Returns the plot under its title and safety verdict, followed by its headline, its assumptions and any published figures. */
 export function plotPicture(report: Report, isLogarithmic: boolean = report.open.builtIn?.isLogarithmic === true): PlotPicture {
-  const { ink, muted, ground } = FILE_PALETTE;
+  const { ink, muted } = FILE_PALETTE;
   const { title } = describe(report.open, report.language);
   const { marks } = plotOf(report, { width: WIDTH, height: PLOT, font: FONT, palette: FILE_PALETTE, isLogarithmic });
   const notes = wrapped(report.assumptions, NOTE_FONT);
@@ -67,13 +68,24 @@ export function plotPicture(report: Report, isLogarithmic: boolean = report.open
     ...notes.map((note, line) => caption(note, HEADER + PLOT + (line + 2) * LINE, NOTE_FONT, muted)),
   ];
   const height = HEADER + PLOT + (notes.length + report.comparison.length + 2) * LINE;
+  const plot = [`<g transform="translate(0 ${HEADER})">`, ...marks.map(markup), '</g>'];
+  return pictureOf(title, height, FONT, [...[...captions, ...cells].map(markup), ...plot]);
+}
+
+/** Returns the plot alone, for the whole width of a slide. */
+export function widePlotPicture(report: Report): PlotPicture {
+  const isLogarithmic = report.open.builtIn?.isLogarithmic === true;
+  const { marks } = plotOf(report, { width: WIDTH, height: WIDE_PLOT, font: WIDE_FONT, palette: FILE_PALETTE, isLogarithmic });
+  return pictureOf(describe(report.open, report.language).title, WIDE_PLOT, WIDE_FONT, marks.map(markup));
+}
+
+function pictureOf(title: string, height: number, font: number, content: readonly string[]): PlotPicture {
+  const { ground } = FILE_PALETTE;
   const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="Inter, Helvetica, Arial, sans-serif" font-size="${FONT}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="Inter, Helvetica, Arial, sans-serif" font-size="${font}">`,
     `<title>${escaped(title)}</title><rect width="${WIDTH}" height="${height}" fill="${ground}"/>`,
-    ...[...captions, ...cells].map(markup),
-    `<g transform="translate(0 ${HEADER})">`,
-    ...marks.map(markup),
-    '</g></svg>',
+    ...content,
+    '</svg>',
   ].join('\n');
   return { svg, width: WIDTH, height, background: ground };
 }

@@ -16,6 +16,8 @@ const entries = await loadSearchEntries();
 const search = { en: paletteSearch(session, EN, entries), zh: paletteSearch(session, await fetchChinese(), entries) };
 
 test.each([
+  ['en', 'figure 16', 'Experiment: Figure 16'],
+  ['zh', '图16', '实验：图 16'],
   ['en', 'how many nodes can fail', 'Course: Majorities'],
   ['en', 'does the log grow forever', 'Course: Snapshots'],
   ['en', 'what is raft', 'Course: The problem'],

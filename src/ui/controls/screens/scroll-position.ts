@@ -7,9 +7,10 @@ const MAX_VISITS = 50;
 export interface Position {
   /** Release 1.6.0 stored a single position, without its visit and its section. */
   readonly visit?: number;
-  /** A chapter is known by its id, and any other page by its title. One visit can show several pages in turn. */
+  /** A chapter is known by its id, and any other page by its address. One visit can show several pages in turn. */
   readonly chapter?: string;
-  readonly title?: string | undefined;
+  /** Absent in the positions of earlier releases, which fit any page of their visit. */
+  readonly address?: string;
   readonly section?: string | undefined;
   /** The index of the landmark nearest to the window's top, and its distance from there in pixels. */
   readonly index: number;
@@ -20,14 +21,14 @@ export interface Position {
 export interface PageOutline {
   /** Selects the elements from which a position is measured. */
   readonly landmarks: string;
-  readonly describe: (page: HTMLElement) => Pick<Position, 'chapter' | 'title' | 'section'>;
+  readonly describe: (page: HTMLElement) => Pick<Position, 'chapter' | 'section'>;
   /** Scrolls to where a new visit begins. */
   readonly begin?: (page: HTMLElement) => void;
 }
 
 export const HEADINGS: PageOutline = {
   landmarks: ':is(h1, h2, h3):not(dialog *, [inert] *)',
-  describe: (page) => ({ title: page.querySelector('h1')?.textContent }),
+  describe: () => ({}),
 };
 
 function validPositions(found: unknown): readonly Position[] {
@@ -60,15 +61,17 @@ export class PositionKeeper {
   readonly #page: HTMLElement;
   readonly #visit: number;
   readonly #outline: PageOutline;
+  readonly #currentAddress: () => string;
   readonly #changes = new MutationObserver(() => this.#restore());
   #isHeld: boolean;
   /** The page's measurements after the last restoration. */
   #restored = { width: 0, height: 0, scrollTop: 0 };
 
-  constructor(page: HTMLElement, visit: number, outline: PageOutline) {
+  constructor(page: HTMLElement, visit: number, outline: PageOutline, currentAddress: () => string) {
     this.#page = page;
     this.#visit = visit;
     this.#outline = outline;
+    this.#currentAddress = currentAddress;
     this.#isHeld = hasPosition(visit);
   }
 
@@ -102,8 +105,9 @@ export class PositionKeeper {
   }
 
   #stored(): Position | undefined {
-    const { chapter, title } = this.#outline.describe(this.#page);
-    return positions.get().find((each) => this.#isOfVisit(each) && each.chapter === chapter && each.title === title);
+    const { chapter } = this.#outline.describe(this.#page);
+    const isHere = ({ address }: Position): boolean => chapter !== undefined || address === undefined || address === this.#currentAddress();
+    return positions.get().find((each) => this.#isOfVisit(each) && each.chapter === chapter && isHere(each));
   }
 
   #isOfVisit({ visit = this.#visit }: Position): boolean {
@@ -135,7 +139,7 @@ export class PositionKeeper {
   /** Makes a position the latest one. */
   #store(position: Position): void {
     const others = positions.get().filter((each) => !this.#isOfVisit(each));
-    positions.set([...others, { ...position, visit: this.#visit }].slice(-MAX_VISITS));
+    positions.set([...others, { ...position, visit: this.#visit, address: this.#currentAddress() }].slice(-MAX_VISITS));
   }
 
   /** A page without landmarks is measured from its start, which has the index -1. */

@@ -6,7 +6,7 @@ import { useText } from '../../session-context.tsx';
 import { Dialog } from '../dialog.tsx';
 import { LongQueryNotice } from '../notices/long-query-notice.tsx';
 import { Contents, ContentsGroup, ContentsItem } from './contents.tsx';
-import { HeadingLevel } from './section.tsx';
+import { HeadingLevel, Note } from './section.tsx';
 import styles from './split-dialog.module.css';
 import { walkCards } from './walk-cards.ts';
 
@@ -91,7 +91,10 @@ export function ListDialog({ field, query, onQuery, isReady = true, tools, ...re
   const input = useRef<HTMLInputElement>(null);
   const [current, setCurrent] = useState(rest.outline[0]?.items[0]?.id);
   const [early, setEarly] = useState<EarlyQuery>();
+  const { loading } = useText().palette;
   const isSearching = query.trim() !== '';
+  // The unfiltered list would pass for the results of what was typed.
+  const isWaiting = early !== undefined && early.text.trim() !== '' && query !== early.text;
   const firstCard = () => list.current?.querySelector<HTMLElement>('li button');
   useLayoutEffect(() => {
     // The dialog has focused its search field. On a phone, that would raise the keyboard over the list.
@@ -134,7 +137,7 @@ export function ListDialog({ field, query, onQuery, isReady = true, tools, ...re
     <SplitDialog
       {...rest}
       className={styles.tall}
-      current={isSearching ? undefined : current}
+      current={isSearching || isWaiting ? undefined : current}
       onChoose={goTo}
       pane={{ ref: list, onKeyDown: walkCards, onScroll: ({ currentTarget }) => setCurrent(groupInSight(currentTarget)) }}
       tools={
@@ -152,7 +155,7 @@ export function ListDialog({ field, query, onQuery, isReady = true, tools, ...re
       }
     >
       <LongQueryNotice query={query} />
-      {rest.children}
+      {isWaiting ? <Note role="status">{loading}</Note> : rest.children}
     </SplitDialog>
   );
 }

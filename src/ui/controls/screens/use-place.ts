@@ -25,13 +25,25 @@ function controlsNamed(page: HTMLElement, name: string): readonly HTMLElement[] 
   return [...page.querySelectorAll<HTMLElement>(CONTROLS)].filter((control) => nameOf(control) === name);
 }
 
+/** A parameter can hold a whole lecture. Its beginning is enough to tell the pages of one visit apart. */
+const PARAMETER_LENGTH = 40;
+
 export function usePlace(root: RefObject<HTMLElement | null>, outline: PageOutline): void {
   useLastControl(root);
   const visit = currentVisit();
   const latestOutline = useEffectEvent(() => outline);
+  const { screen, parameters } = useRoute();
+  const address = useEffectEvent(() =>
+    [
+      screen,
+      ...Object.entries(parameters)
+        .map(([name, value]) => `${name}=${value.slice(0, PARAMETER_LENGTH)}`)
+        .sort(),
+    ].join('&'),
+  );
   useLayoutEffect(() => {
     const keeping = new AbortController();
-    if (root.current !== null) new PositionKeeper(root.current, visit, latestOutline()).start(keeping.signal);
+    if (root.current !== null) new PositionKeeper(root.current, visit, latestOutline(), () => address()).start(keeping.signal);
     return () => keeping.abort();
   }, [root, visit]);
 }

@@ -13,7 +13,7 @@ import type { Answer } from './answer-list.ts';
 /** An embed shows only runs. A rule or a misconception could give away the answer of a challenge. */
 export function canOpenAnswer({ kind }: Answer): boolean {
   if ((kind === 'rule' || kind === 'misconception') && !allowsComparison(openedLesson())) return false;
-  return canCoverPage() || (kind !== 'section' && kind !== 'misconception' && kind !== 'challenge');
+  return canCoverPage() || (kind !== 'section' && kind !== 'misconception' && kind !== 'challenge' && kind !== 'experiment');
 }
 
 export async function openAnswer(session: Session, text: Catalogue, { kind, id, entry }: Answer): Promise<void> {
@@ -26,6 +26,8 @@ export async function openAnswer(session: Session, text: Catalogue, { kind, id, 
       return openScenario(session, id);
     case 'identifier':
       return entry?.fragment !== undefined && isOnSlide() ? openOverSlide(session, entry.fragment) : entry?.open(session);
+    case 'experiment':
+      return entry?.open(session);
     case 'manual':
       // A new tab keeps the run open.
       return void window.open(`manual/${id}`, '_blank', 'noopener');

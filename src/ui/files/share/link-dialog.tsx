@@ -77,7 +77,9 @@ export function LinkDialog({
       {notes}
       <LocalAddress />
       {/* A long link has no QR code, and the notes already say that it is long. */}
-      {link.length <= LONG_LINK && <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>}
+      {link.length <= (withoutCode === undefined ? LONG_LINK : QR_LIMIT) && (
+        <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>
+      )}
       {withoutCode !== undefined && link.length > QR_LIMIT && <p className={styles.muted}>{withoutCode}</p>}
       {children}
     </Dialog>

@@ -39,14 +39,22 @@ export function HandoutExperiment({ experiment, position, onDone }: HandoutExper
       )}
       <LinkWithCode fragment={drawn.fragment} label={create.lecture.handout.openExperiment} />
       {figures && <Figures {...figures} />}
+      {!(drawn.plot instanceof Error) && (
+        // The printed picture includes these texts, which would make it too small on a slide.
+        <div hidden data-for-slides>
+          <PrintedPicture picture={drawn.plot.wide} label={`${title}. ${figures?.summary ?? ''}`} />
+          {drawn.plot.comparison.length > 0 && <Figures title="" rows={drawn.plot.comparison} />}
+          <p>{figures?.summary}</p>
+        </div>
+      )}
     </div>
   );
 }
 
-function Figures({ title, rows: [head = [], ...rows] }: NonNullable<ExperimentPicture['figures']>): ReactNode {
+function Figures({ title, rows: [head = [], ...rows] }: Omit<NonNullable<ExperimentPicture['figures']>, 'summary'>): ReactNode {
   return (
     <table className={paper.percentiles}>
-      <caption>{title}</caption>
+      {title !== '' && <caption>{title}</caption>}
       <thead>
         <tr>
           {head.map((name) => (

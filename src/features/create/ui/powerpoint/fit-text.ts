@@ -1,6 +1,6 @@
 /** Estimates the room that text takes on a slide, in inches. The fonts of the program that opens the file are not known, so it errs upwards. */
 import { textWidth } from '#view/drawing';
-import { type Box, type Paragraph, textOf } from './slide.ts';
+import { type Box, type Paragraph, type Run, textOf } from './slide.ts';
 
 const POINTS_PER_INCH = 72;
 /** In units of the type size. Chinese fonts have taller lines. */
@@ -22,14 +22,43 @@ const inches = (text: string, size: number): number => textWidth(text, 100 * siz
 
 const wordsOf = (paragraph: Paragraph): readonly string[] => textOf(paragraph).match(WORDS) ?? [];
 
+/** The width of bold text in units of that of plain text, and of a character of code in units of the type size. */
+const [BOLD_WIDTH, CODE_WIDTH] = [1.1, 0.64];
+
+function runInches({ text, isBold, isCode }: Run, size: number): number {
+  return Math.max(inches(text, size) * (isBold ? BOLD_WIDTH : 1), isCode ? (text.length * CODE_WIDTH * size) / POINTS_PER_INCH : 0);
+}
+
+/** Returns the runs between two positions in a paragraph's text. */
+function runsBetween({ runs }: Paragraph, from: number, to: number): readonly Run[] {
+  let start = 0;
+  return runs.flatMap((run) => {
+    const text = run.text.slice(Math.max(0, from - start), Math.max(0, to - start));
+    start += run.text.length;
+    return text === '' ? [] : { ...run, text };
+  });
+}
+
+/** Returns the width of each word, without and with the spaces after it. */
+function wordWidths(paragraph: Paragraph, size: number): readonly { readonly own: number; readonly spaced: number }[] {
+  let start = 0;
+  return wordsOf(paragraph).map((word) => {
+    const widthOf = ({ length }: string): number => sum(runsBetween(paragraph, start, start + length).map((run) => runInches(run, size)));
+    const widths = { own: widthOf(word.trimEnd()), spaced: widthOf(word) };
+    start += word.length;
+    return widths;
+  });
+}
+
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
 /** The width of a box in which the paragraph takes one line. */
-export const lineWidth = (paragraph: Paragraph, size: number): number => inches(textOf(paragraph), size) + MARGINS.x;
+export const lineWidth = (paragraph: Paragraph, size: number): number =>
+  sum(wordWidths(paragraph, size).map(({ spaced }) => spaced)) + MARGINS.x;
 
 /** The width of the narrowest box that breaks no word. */
 export function leastWidth(paragraph: Paragraph, size: number): number {
-  return wordsOf(paragraph).reduce((most, word) => Math.max(most, inches(word.trim(), size)), 0) + MARGINS.x;
+  return wordWidths(paragraph, size).reduce((most, { own }) => Math.max(most, own), 0) + MARGINS.x;
 }
 
 /** The height of a paragraph's lines in a box of this width. */
@@ -37,12 +66,12 @@ export function linesHeight(paragraph: Paragraph, width: number, size: number): 
   const { level = -1 } = paragraph;
   const room = Math.max(size / POINTS_PER_INCH, width - MARGINS.x - LEVEL_INDENT * (Math.min(level, DEEPEST_LEVEL) + 1));
   let [lines, used] = [1, 0];
-  for (const word of wordsOf(paragraph)) {
-    const own = inches(word.trimEnd(), size) - 1e-6;
+  for (const word of wordWidths(paragraph, size)) {
+    const own = word.own - 1e-6;
     if (used > 0 && used + own > room) [lines, used] = [lines + 1, 0];
     // A word that is wider than the box takes several lines.
     const more = Math.max(0, Math.ceil(own / room) - 1);
-    [lines, used] = [lines + more, used + inches(word, size) - more * room];
+    [lines, used] = [lines + more, used + word.spaced - more * room];
   }
   return (lines * size * LINE_HEIGHT[CHINESE.test(textOf(paragraph)) ? 'chinese' : 'latin']) / POINTS_PER_INCH;
 }
@@ -57,17 +86,9 @@ export function halvesOf(paragraph: Paragraph): readonly [Paragraph, Paragraph] 
   const words = wordsOf(paragraph);
   const pieces = words.length > 1 ? words : [...textOf(paragraph)];
   const cut = pieces.slice(0, Math.ceil(pieces.length / 2)).join('').length;
-  const slice = (from: number, to: number): Paragraph['runs'] => {
-    let start = 0;
-    return paragraph.runs.flatMap((run) => {
-      const text = run.text.slice(Math.max(0, from - start), Math.max(0, to - start));
-      start += run.text.length;
-      return text === '' ? [] : { ...run, text };
-    });
-  };
   return [
-    { ...paragraph, runs: slice(0, cut) },
-    { ...paragraph, runs: slice(cut, Number.POSITIVE_INFINITY), marker: '' },
+    { ...paragraph, runs: runsBetween(paragraph, 0, cut) },
+    { ...paragraph, runs: runsBetween(paragraph, cut, Number.POSITIVE_INFINITY), marker: '' },
   ];
 }
 

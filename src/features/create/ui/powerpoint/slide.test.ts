@@ -34,13 +34,26 @@ test.each([words(2_000), '选'.repeat(5_000), 'x'.repeat(5_000)])('text that is 
   expect(slides.flatMap(({ body }) => body.map(textOf)).join('')).toBe(text);
 });
 
-test('a table has a slide of its own, with a short text before it as its caption', () => {
+test('a table stays together with the texts and the picture that fit, in their order', () => {
   const table = tableOf(['a', 'b'], ['1', '2']);
   const contentOf = (slides) => slides.map(({ layout, body }) => `${layout}: ${body.map(textOf).join().slice(0, 6)}`);
-  expect(contentOf(slidesOf(plain('Before'), table, plain('After')))).toEqual(['Table: Before', 'Text: After']);
+  const blocks = [plain('Before'), table, plain('After')];
+  const below = { paragraphs: [plain('After')] };
+  expect(slidesOf(...blocks)).toMatchObject([{ layout: 'Table', body: [plain('Before')], below }]);
+  expect(fitSlide({ title: 'T', blocks, picture })).toMatchObject([
+    { layout: 'Table and picture', body: [plain('Before')], below, picture },
+  ]);
+  expect(contentOf(slidesOf(table, plain(words(330))))).toEqual(['Table: ', 'Text: word w']);
   expect(contentOf(slidesOf(plain(words(200)), table))).toEqual(['Text: word w', 'Table: ']);
-  const beside = fitSlide({ title: 'T', blocks: [{ ...table, caption: plain('Times') }], picture });
-  expect(contentOf(beside)).toEqual(['Scene: ', 'Table: Times']);
+  const long = tableOf(...Array(10).fill(['a', words(14)]));
+  expect(contentOf(fitSlide({ title: 'T', blocks: [plain('Before'), long, plain('Figure')], picture }))).toEqual([
+    'Table: Before',
+    'Scene: Figure',
+  ]);
+});
+
+test('code needs more room than the same word in prose', () => {
+  expect(leastWidth({ runs: [{ text: 'lastApplied', isCode: true }] }, 20)).toBeGreaterThan(leastWidth(plain('lastApplied'), 20));
 });
 
 test('a long table continues on further slides, and each of its pieces has the header', () => {
@@ -90,6 +103,13 @@ test('an answer is on the slide after its question, and without answers on none'
   const asked = [['Waiting', 'Nobody leads.'], ['Who will lead?']];
   expect(textsOf(true)).toEqual([...asked, ['Elected', expect.stringMatching(/^Answer: node \d$/), 'It has won.']]);
   expect(textsOf(false)).toEqual(asked);
+});
+
+test('without answers, a slide omits the text that may answer its question', () => {
+  const question = { text: 'Is it committed?', frame: 1, choices: [] };
+  const steps = [{ frame: 1, name: 'x=7 is committed', note: 'All have it.', question, mayTellAnswer: true }];
+  const slides = lessonSlides({ steps }, [], { title: 'T', hasAnswers: false }, { ...EN, ...CREATE_WORDS.en });
+  expect(slides.map(({ title, blocks }) => [title, ...blocks])).toEqual([['Is it committed?']]);
 });
 
 test('the file follows the rules of the schemas that the library breaks', async () => {

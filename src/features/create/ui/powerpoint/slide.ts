@@ -2,6 +2,9 @@
 
 export interface Run {
   readonly text: string;
+  readonly isBold?: boolean;
+  readonly isItalic?: boolean;
+  readonly isCode?: boolean;
   /** The target of a link. */
   readonly address?: string | undefined;
 }
@@ -35,6 +38,8 @@ export interface SlidePicture {
   readonly isSchematic?: boolean;
   /** The picture has the shape of a scene's box, so it is larger below a text than beside it. */
   readonly isWide?: boolean;
+  /** A plot is drawn for the whole width of the slide, and its labels would be too small beside a text. */
+  readonly isPlot?: boolean;
 }
 
 export interface Slide {
@@ -70,12 +75,19 @@ export interface Layout {
 const wide = (y: number, h: number): Box => ({ x: 0.5, y, w: 12.3, h });
 const title = wide(0.2, 0.85);
 
-/** The boxes on a slide of 13.33 by 7.5 inches. No box depends on the text in another, so a wrong estimate moves nothing. */
+/** The boxes on a slide of 13.33 by 7.5 inches. None depends on the text in another, so a wrong estimate moves nothing. */
 export const LINK_BOX = wide(6.95, 0.4);
 export const LAYOUTS = {
   Title: { title: wide(0.4, 1.2), body: wide(1.6, 1.7), contents: wide(3.4, 3.5) },
   Text: { title, body: wide(1.15, 5.7) },
   Table: { title, body: wide(1.05, 0.75), table: wide(1.85, 5.05) },
+  'Table and picture': {
+    title,
+    body: { ...wide(1.05, 0.75), w: 7.3 },
+    table: { ...wide(1.85, 5.05), w: 7.3 },
+    picture: { x: 8, y: 1.15, w: 4.85, h: 5.7 },
+  },
+  Plot: { title, body: wide(1.05, 0.75), picture: wide(1.85, 5.05) },
   Scene: { title, body: wide(1.05, 1.15), picture: wide(2.25, 4.65) },
   'Scene with more text': { title, body: wide(1.05, 1.95), picture: wide(3.05, 3.85) },
   'Text and picture': { title, body: { x: 0.5, y: 1.15, w: 4.9, h: 5.7 }, picture: { x: 5.5, y: 1.15, w: 7.35, h: 5.7 } },

@@ -9,14 +9,12 @@ const PROOF = '[data-part="printed-proof"]';
 
 /** A single picture stands beside the text. Otherwise each picture gets a slide of its own, with its caption. Proofs follow. */
 export async function textSlides(section: HTMLElement, title: string): Promise<readonly Slide[]> {
+  if (section.matches('[data-plot]')) return plotSlides(section, title);
   const blocks = blocksIn(section, `figure, ${PROOF}`);
   const figures = figureSlides(section, title);
   const proofs = await Promise.all([...section.querySelectorAll<HTMLElement>(PROOF)].map((proof) => proofSlide(proof, title)));
   const [only] = figures;
-  // The picture's caption stays before a table, which has slides of its own.
-  const tableAt = blocks.findIndex((block) => 'rows' in block);
-  if (only !== undefined && figures.length === 1)
-    return [{ ...only, blocks: tableAt < 0 ? [...blocks, ...only.blocks] : [...only.blocks, ...blocks] }, ...proofs];
+  if (only !== undefined && figures.length === 1) return [{ ...only, blocks: [...blocks, ...only.blocks] }, ...proofs];
   const others = [...figures, ...proofs];
   return blocks.length === 0 && others.length > 0 ? others : [{ title, blocks }, ...others];
 }
@@ -33,12 +31,24 @@ export function storySlides(story: HTMLElement, linkLabel: string): readonly Sli
   }));
 }
 
-/** An experiment's plot is not in a `figure`. A picture that could not be drawn leaves a notice, which the slide repeats. */
+/** An experiment's plot has a slide with its description, and its tables follow. One that could not be drawn leaves a notice. */
+function plotSlides(section: HTMLElement, title: string): readonly Slide[] {
+  const [image, anchor] = [section.querySelector<HTMLImageElement>('[data-for-slides] img'), section.querySelector('a')];
+  const link = anchor === null ? undefined : linkOf(anchor);
+  const blocks = blocksIn(section, 'figure');
+  if (image === null) return [{ title, link, blocks: [...blocks, plain(section.querySelector(':scope > span')?.textContent ?? '')] }];
+  const opening = blocks.findIndex((block) => 'rows' in block);
+  return [
+    { title, link, blocks: blocks.slice(0, opening), picture: { address: image.src, description: image.alt, isPlot: true } },
+    { title, link, blocks: blocks.slice(opening) },
+  ];
+}
+
+/** A picture that could not be drawn leaves a notice, which the slide repeats. */
 function figureSlides(section: HTMLElement, title: string): readonly Slide[] {
-  const figures = section.matches('[data-plot]') ? [section] : [...section.querySelectorAll('figure')];
-  return figures.map((figure) => {
+  return [...section.querySelectorAll('figure')].map((figure) => {
     const [image, anchor] = [figure.querySelector('img'), figure.querySelector('a')];
-    const captions = [...figure.querySelectorAll<HTMLElement>(figure === section ? ':scope > span' : ':scope > *')]
+    const captions = [...figure.querySelectorAll<HTMLElement>(':scope > *')]
       .map((each) => textWithout(each, 'a'))
       .filter((caption) => caption !== '');
     return {
@@ -72,7 +82,7 @@ function blocksOf(block: HTMLElement): readonly Block[] {
   // The lines of a proof contain their numbers.
   const place =
     item === null || block.closest(PROOF) !== null ? undefined : { level: depthOf(item), marker: item === block ? markerOf(item) : '' };
-  if (block instanceof HTMLPreElement) return block.textContent.split('\n').map((text) => ({ ...plain(text), ...place }));
+  if (block instanceof HTMLPreElement) return block.textContent.split('\n').map((text) => ({ runs: [{ text, isCode: true }], ...place }));
   const paragraph = paragraphOf(block);
   return textOf(paragraph) === '' && item !== block ? [] : [{ ...paragraph, ...place }];
 }
@@ -89,11 +99,16 @@ function tableOf(table: HTMLTableElement): Table {
   return { caption, rows: rows.map((cells) => Array.from({ length }, (_cell, at) => cells[at] ?? plain(''))) };
 }
 
+function styleOf(element: Element | null): Omit<Run, 'text'> {
+  const isIn = (selector: string): boolean => Boolean(element?.closest(selector));
+  return { address: element?.closest('a')?.href, isBold: isIn('strong'), isItalic: isIn('em'), isCode: isIn('code') };
+}
+
 function paragraphOf(element: HTMLElement): Paragraph {
-  const runsIn = (node: Node, address?: string): readonly Run[] => {
-    if (node instanceof Text) return [{ text: node.data.replace(/\s+/g, ' '), address }];
+  const runsIn = (node: Node): readonly Run[] => {
+    if (node instanceof Text) return [{ text: node.data.replace(/\s+/g, ' '), ...styleOf(node.parentElement) }];
     if (node !== element && node instanceof Element && node.matches(BLOCKS)) return [];
-    return [...node.childNodes].flatMap((child) => runsIn(child, node instanceof HTMLAnchorElement ? node.href : address));
+    return [...node.childNodes].flatMap(runsIn);
   };
   const runs = runsIn(element).map((run, at, { length }) => {
     const text = at === 0 ? run.text.trimStart() : run.text;

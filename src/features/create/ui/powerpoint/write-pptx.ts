@@ -11,6 +11,7 @@ import { type Box, LAYOUTS, type Layout, LINK_BOX, type Paragraph, type Run, typ
 const LONGEST_LINK = 2_000;
 /** Every system has this font or one with the same widths, so the estimates of the text's size hold. */
 const FONT = 'Arial';
+const CODE_FONT = 'Courier New';
 /** The highest number that the schema allows a list to begin with. */
 const HIGHEST_NUMBER = 32_767;
 /** Points. The library ignores 0, and a paragraph would then inherit the master's space before it. */
@@ -77,7 +78,7 @@ export async function writePptx(slides: readonly Slide[], options: WriteOptions)
 }
 
 function fill(page: Presentation.Slide, slide: FittedSlide, png: Png | undefined, { language: lang, linkTooLong }: WriteOptions): void {
-  const { title, titleSize, body, bodySize, table, contents, picture, link, notes } = slide;
+  const { title, titleSize, body, bodySize, table, below, contents, picture, link, notes } = slide;
   const layout: Layout = LAYOUTS[slide.layout];
   const textOf = (paragraphs: readonly Paragraph[], fontSize: number): Presentation.TextProps[] =>
     paragraphs.flatMap((paragraph) => runsOf(paragraph, { fontSize, paraSpaceBefore: NO_SPACE, paraSpaceAfter: PARAGRAPH_SPACE, lang }));
@@ -85,6 +86,7 @@ function fill(page: Presentation.Slide, slide: FittedSlide, png: Png | undefined
   // An empty placeholder would show its prompt in an editor.
   page.addText(body.length > 0 ? textOf(body, bodySize) : ' ', { placeholder: 'body' });
   if (table !== undefined && layout.table !== undefined) addTable(page, table, layout.table, lang);
+  if (below !== undefined) page.addText(textOf(below.paragraphs, below.size), { ...below.box, valign: 'top' });
   if (contents !== undefined && layout.contents !== undefined) {
     const { x, w } = layout.contents;
     const width = w / contents.columns.length;
@@ -98,7 +100,7 @@ function fill(page: Presentation.Slide, slide: FittedSlide, png: Png | undefined
     page.addImage({ data: png.data, x: x + (w - scale * png.width) / 2, y, w: scale * png.width, h: scale * png.height, altText });
   }
   const linkRuns = link === undefined || isTooLong(link) ? [] : [{ text: link.label, address: link.address }];
-  const isLinkLost = isTooLong(link ?? {}) || hasLongLink([...body, ...(table?.rows.flat() ?? [])]);
+  const isLinkLost = isTooLong(link ?? {}) || hasLongLink([...body, ...(table?.rows.flat() ?? []), ...(below?.paragraphs ?? [])]);
   const runs = [...linkRuns, ...(isLinkLost ? [{ text: `${linkRuns.length > 0 ? '  ' : ''}${linkTooLong}` }] : [])];
   if (runs.length > 0) page.addText(runsOf({ runs }, { lang }), { ...LINK_BOX, fontSize: 14 });
   if (notes) page.addNotes(xmlText(notes));
@@ -130,6 +132,9 @@ function runsOf({ runs, level, marker }: Paragraph, style: Presentation.TextProp
     text: xmlText(run.text),
     options: {
       ...style,
+      ...(run.isBold && { bold: true }),
+      ...(run.isItalic && { italic: true }),
+      ...(run.isCode && { fontFace: CODE_FONT }),
       breakLine: at === all.length - 1,
       ...(at === 0 && level !== undefined && { bullet: bulletOf(isTypedOut ? '' : marker), indentLevel: Math.min(level, DEEPEST_LEVEL) }),
       ...(run.address !== undefined && !isTooLong(run) && { hyperlink: { url: run.address.toWellFormed() } }),
