@@ -2,7 +2,7 @@
 
 export { hasShownOutcome } from '../actions/time/shown-outcome.ts';
 export { UncoverButton } from '../compare/uncover-button.tsx';
-export { continuesFreePlay } from '../course/lesson/continued-free-play.ts';
+export { showLesson } from '../course/lesson/continued-free-play.ts';
 export { CommandBar } from '../playback/commands/command-bar.tsx';
 export { CompareButton } from '../playback/commands/compare-button.tsx';
 export { BackToSlideButton } from '../playback/free-play/back-button.tsx';

@@ -16,7 +16,7 @@ import {
   stopsOf,
 } from '#scenario';
 import { isSameRun, lastCommonFrame, type Session } from '#session';
-import { continuesFreePlay, freePlayStart, useSlide } from '#ui/kit/free-play.ts';
+import { freePlayStart, showLesson, useSlide } from '#ui/kit/free-play.ts';
 import { type OpenLesson, openLesson, openLessonRun, playTo, reach, stepReached, useLectureRun, useLesson } from '#ui/kit/lesson.ts';
 import { coveredStop, deckPlaceOf, keepStopWhenCovered, stepPresentedProof } from '#ui/kit/slides.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
@@ -76,7 +76,7 @@ export function usePresentation(): string | undefined {
       .then(async () => {
         const frame = restAt(run, at);
         const isStillOpen = resumed !== undefined && isOwn(session, run);
-        if (isWanted && !continuesFreePlay(session, run.of, run, frame) && !isStillOpen) await openLessonRun(session, run, frame);
+        if (isWanted) await showLesson(session, run.of, run, frame, isStillOpen);
       })
       .then(() => {
         if (!isWanted) return;
