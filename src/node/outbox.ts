@@ -12,6 +12,15 @@ export class Outbox {
   answers: ClientAnswer[] = [];
   facts: AnyFact[] = [];
   trace: Trace | undefined;
+  /** See `NodeOutput`. */
+  private factsBefore: number[] | undefined;
+
+  /** Adds a message of an etcd server, and records its place among the facts. */
+  sendInOrder(message: Message): void {
+    this.factsBefore ??= [];
+    this.factsBefore.push(this.facts.length);
+    this.messages.push(message);
+  }
 
   traceInput(input: Omit<CoreInput, 'after'>): void {
     this.trace?.inputs.push({ ...input, after: this.trace.readys.length });
@@ -19,6 +28,7 @@ export class Outbox {
 
   /** What a process was about to say when it died. */
   discard(): void {
+    this.factsBefore = undefined;
     this.messages = [];
     this.work = [];
     this.answers = [];
@@ -26,12 +36,14 @@ export class Outbox {
 
   /** The output so far; the outbox is empty again. Most events fill one list or none, so an empty one is not made anew. */
   take(wakeIn: number, node: NodeDelta): NodeOutput {
-    const { messages, work, answers, facts, trace } = this;
+    const { messages, work, answers, facts, factsBefore, trace } = this;
+    this.factsBefore = undefined;
     if (messages.length > 0) this.messages = [];
     if (work.length > 0) this.work = [];
     if (answers.length > 0) this.answers = [];
     if (facts.length > 0) this.facts = [];
-    const output = { messages: given(messages), work: given(work), wakeIn, answers: given(answers), facts: given(facts), node };
+    const lists = { messages: given(messages), work: given(work), wakeIn, answers: given(answers), facts: given(facts), node };
+    const output = factsBefore === undefined || facts.length === 0 ? lists : { ...lists, factsBefore };
     if (trace === undefined) return output;
     this.trace = emptyTrace();
     return { ...output, trace };

@@ -8,6 +8,7 @@ import type { NodeId } from '#raft';
 import type { Frame, Violation } from '../frame.ts';
 import type { Finding } from '../monitors/monitor.ts';
 import { changeFrame, toFrame } from '../network/flight-list.ts';
+import { noteSendOrder } from '../send-order.ts';
 import { hasSessions } from '../setup.ts';
 import type { SimEvent } from '../world-types.ts';
 import type { ClusterState } from './cluster-state.ts';
@@ -52,6 +53,7 @@ export function makeFrame(
     violations: violationsWith(cluster, findings),
     hash: 0,
   });
+  if (output !== undefined) noteSendOrder(output);
   cluster.framesMade += 1;
   frame.hash = hashFrame(cluster.frame.hash, event, output, frame, cluster.framesMade);
   // Only an etcd server writes log lines, and only a Raft program reports the handler that it ran.

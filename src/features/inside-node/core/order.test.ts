@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { chaosRun } from '#proof';
 import { PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { LocalRun } from '#sim';
+import { storm } from '#testkit/features/etcd/core/chaos/storm';
 import { sampleSize } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { isSame, toldBy, writtenDown, wrongSteps } from './order.testkit.ts';
@@ -38,6 +39,13 @@ test('the same in random runs, in which anything may fail', () => {
   // Longer ones in which more is rare: reads asked in an earlier term, and a change of members by which more is committed.
   expect([1_058, 1_306, 1_487, 1_813, 2_050, 2_683, 2_808].flatMap((seed) => wrong(seed, 400))).toEqual([]);
 });
+
+test('the same where etcd servers print, call each other and propose within one event', () => {
+  // In these runs, events with the same facts and messages have different orders.
+  const seeds = [1, 16, 17, ...Array.from({ length: sampleSize(30, 0) }, (_, i) => 18 + i)];
+  expect(seeds.flatMap((seed) => wrongSteps(`storm ${seed}`, () => storm(seed)))).toEqual([]);
+  expect(wrongSteps('handover', () => play(presetScenario('etcd-certificates', 101, WITH_PROGRAMS) as Scenario))).toEqual([]);
+}, 60_000);
 
 test('the same in random runs of raftexample, which saves first, holds proposals and stops when it is removed', () => {
   const scenarios = Array.from({ length: sampleSize(100, 25) }, (_, i) => randomRaftexample(i + 1));

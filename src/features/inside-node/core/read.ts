@@ -1,15 +1,16 @@
 /**
  * Splits one event of a node into substeps, from two frames and the node's remembered state. A fact is a record of something that the node
  * did, such as casting a vote. Facts and messages are each in order; they are interleaved by following the fixed order of a round of the
- * node loop (node/ready).
+ * node loop (node/ready). An etcd server acts between those rounds, so it also records how many facts precede each message.
  */
 import type { AnyFact } from '#node';
 import { brokenRules, type Index, type MessageType } from '#raft';
-import { type ClusterSetup, type Flight, type Frame, hasScope, lastIndexOf, type NodeView, sentBy } from '#sim';
+import { type ClusterSetup, type Flight, type Frame, hasScope, lastIndexOf, type NodeView } from '#sim';
 import { appliedFacts, isExitOfRaftexample, isOwnRemoval, isPartOfApplying, NON_CORE_FACTS, SNAPSHOT_FACTS } from './facts.ts';
 import { runsOfType, takeWhile } from './lists.ts';
 import { INPUTS, messageTypeOfEvent, messageTypeOfFact } from './made.ts';
 import { EMPTY_MEMORY, type PendingFlush, type ReaderMemory } from './memory.ts';
+import { OutputCursor } from './output-cursor.ts';
 import { type ReadTracking, readAsked, trackReads } from './reads.ts';
 import { asksTheLeader, isBetweenServers, isTerminalFact, notifiesWatches, serverProposalCount, typedAfter } from './server.ts';
 import type { Substep, SubstepKind } from './step.ts';
@@ -29,21 +30,14 @@ export function readEvent(setup: ClusterSetup, before: Frame, frame: Frame, mach
   return reader.reading();
 }
 
-/**
- * Builds the substeps of one event. `was` and `now` are the node before and after the event. The facts and messages before `nextFact` and
- * `nextFlight` already belong to a substep, and both cursors only move forwards.
- */
-class Reader {
+/** Builds the substeps of one event. `was` and `now` are the node before and after the event. */
+class Reader extends OutputCursor {
   private readonly isAsync: boolean;
   private readonly waitsForDisk: (type: MessageType) => boolean;
   private readonly frame: Frame;
   private readonly was: NodeView;
   private readonly now: NodeView;
-  private readonly facts: readonly AnyFact[];
-  private readonly flights: readonly Flight[];
   private readonly steps: Substep[] = [];
-  private nextFact = 0;
-  private nextFlight = 0;
   // The next seven fields start from the node's `ReaderMemory`, which describes them, and `reading` stores them for the next event.
   private made: readonly MessageType[];
   private flushes: ReadonlyMap<number, PendingFlush>;
@@ -69,14 +63,12 @@ class Reader {
   private lastRequest: MessageType | undefined;
 
   constructor(setup: ClusterSetup, frame: Frame, was: NodeView, now: NodeView, memory: ReaderMemory) {
+    super(frame);
     this.isAsync = setup.asyncStorageWrites;
     this.waitsForDisk = brokenRules(setup.brokenRules).waitsForDisk;
     this.frame = frame;
     this.was = was;
     this.now = now;
-    this.facts = frame.facts;
-    // Duplicates are made by the network, so they are no part of what the node did.
-    this.flights = sentBy(frame).filter(({ copyOf }) => copyOf === 0);
     this.made = memory.made;
     this.flushes = memory.flushes;
     this.waitsFor = memory.waitsFor;
@@ -225,7 +217,7 @@ class Reader {
   private addServerSteps(): boolean {
     const before = this.steps.length;
     const tried = this.take(({ type }) => type === 'EndpointTried');
-    const calls = takeWhile(this.flights, this.nextFlight, isBetweenServers);
+    const calls = takeWhile(this.flights, this.nextFlight, (flight) => isBetweenServers(flight) && !this.awaitsFact(flight));
     this.nextFlight += calls.length;
     if (calls.length + tried.length > 0) this.add('call', { facts: tried, flights: calls });
     const printed = this.take(isTerminalFact);
@@ -237,7 +229,7 @@ class Reader {
       this.add('core', { facts: dropped });
     }
     const next = this.flights[this.nextFlight];
-    if (!this.hasProposed && next !== undefined && asksTheLeader(next.message, this.frame, this.flights)) {
+    if (!this.hasProposed && next !== undefined && !this.awaitsFact(next) && asksTheLeader(next.message, this.frame, this.flights)) {
       this.hasProposed = true;
       this.add('propose');
     } else if (this.serverEntries > 0) {
@@ -259,8 +251,8 @@ class Reader {
 
   private isDone(): boolean {
     const [fact, flight] = [this.facts[this.nextFact], this.flights[this.nextFlight]];
-    const hasFact = fact !== undefined && !isTerminalFact(fact) && (fact.type !== 'FlushStarted' || this.hasToSave());
-    const hasFlight = flight !== undefined && !isBetweenServers(flight) && !this.isForLaterProposal(flight);
+    const hasFact = fact !== undefined && this.isFactDue() && !isTerminalFact(fact) && (fact.type !== 'FlushStarted' || this.hasToSave());
+    const hasFlight = flight !== undefined && !isBetweenServers(flight) && !this.isForLaterProposal(flight) && !this.awaitsFact(flight);
     if (hasFact || hasFlight) return false;
     if (this.now.health !== 'up') return true;
     return this.isAsync ? this.handed >= this.appliable() : this.applied >= this.now.applied;
@@ -311,7 +303,7 @@ class Reader {
 
   /** Returns true if the message belongs to a later part of this event: the server's own work, or the effects of a configuration change. */
   private leavesLater(flight: Flight): boolean {
-    if (isBetweenServers(flight) || this.isForLaterProposal(flight)) return true;
+    if (isBetweenServers(flight) || this.isForLaterProposal(flight) || this.awaitsFact(flight)) return true;
     const { message } = flight;
     if (message.type === 'MsgApp' && this.commitNow() < this.now.commit && message.commit > this.commitNow()) return true;
     return followsConfChange(message, this.facts.slice(this.nextFact), this.was);
@@ -495,13 +487,6 @@ class Reader {
     this.hasAddedEntries = true;
     const last = lastBefore(this.frame, this.was, this.now);
     if (this.end > last) this.add('append', { from: last + 1, to: this.end });
-  }
-
-  private take(wanted: (fact: AnyFact) => boolean, most = Number.POSITIVE_INFINITY): readonly AnyFact[] {
-    const from = this.nextFact;
-    while (this.nextFact < this.facts.length && this.nextFact - from < most && wanted(this.facts[this.nextFact] as AnyFact))
-      this.nextFact += 1;
-    return this.facts.slice(from, this.nextFact);
   }
 
   private add(kind: SubstepKind, more: Partial<Substep> = {}): void {

@@ -3,7 +3,7 @@
  */
 import type { AnyFact } from '#node';
 import type { Message } from '#raft';
-import { type Flight, type Frame, lastIndexOf, type NodeView } from '#sim';
+import { type Flight, type Frame, lastIndexOf, type NodeView, sendOrderOf } from '#sim';
 import { TERMINAL } from './facts.ts';
 
 export function isTerminalFact({ type }: AnyFact): boolean {
@@ -37,26 +37,26 @@ function broughtBy(event: Frame['event']): number {
  * Returns true if the message results from a proposal or read that the server itself started, and not directly from the event. It is a
  * forwarded request, or a leader's heartbeat that confirms a read. `flights` are all the messages that the event sends.
  */
-export function asksTheLeader(message: Message, { event, facts }: Frame, flights: readonly Flight[]): boolean {
+export function asksTheLeader(message: Message, frame: Frame, flights: readonly Flight[]): boolean {
+  const { event, facts } = frame;
+  const position = flights.findIndex((each) => each.message === message);
+  // The terminal runs only while the core has nothing to do, so whatever follows its output is the server's doing.
+  const followsOutput = facts.slice(0, sendOrderOf(frame)?.[position] ?? 0).some(({ type }) => type === 'Printed');
   const { type } = message;
   const inputType = event.type === 'deliver' ? event.flight.message.type : event.type === 'command' ? event.command.type : event.type;
   if (type === 'MsgHeartbeat') {
     // Heartbeats for reads that waited for the term's first commit precede the MsgApp that announces it. A new read's heartbeats follow
     // that MsgApp.
-    const before = flights.slice(
-      0,
-      Math.max(
-        0,
-        flights.findIndex((each) => each.message === message),
-      ),
-    );
+    const before = flights.slice(0, Math.max(0, position));
     return (
-      inputType === 'run' || inputType === 'gRPC' || (inputType === 'MsgAppResp' && before.some((each) => each.message.type === 'MsgApp'))
+      followsOutput ||
+      inputType === 'run' ||
+      inputType === 'gRPC' ||
+      (inputType === 'MsgAppResp' && before.some((each) => each.message.type === 'MsgApp'))
     );
   }
   if (type !== 'MsgProp' && type !== 'MsgReadIndex') return false;
-  // The entries that a flush lets the server apply can end its waiting reads. It prints their results, and then starts the next read.
-  if (inputType === 'stored' && type === 'MsgReadIndex' && facts.some((fact) => fact.type === 'Printed')) return true;
+  if (followsOutput) return true;
   // These inputs explain the message themselves. After 'stored', it is a request that arrived while the disk was busy.
   return !['stored', 'retry', 'request', 'conf-change', type].includes(inputType);
 }

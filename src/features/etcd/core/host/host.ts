@@ -86,7 +86,7 @@ export class EtcdHost implements Host, World {
 
   constructor(surroundings: Surroundings, options: EtcdOptions) {
     const { config, disk, out } = surroundings;
-    const send = (message: Message) => void out.messages.push(message);
+    const send = (message: Message) => out.sendInOrder(message);
     this.surroundings = surroundings;
     this.options = options;
     this.config = config;
