@@ -5,6 +5,7 @@ import { type ComparedHarm, type Comparison, loadComparison, type OutcomeFinder,
 import { type Alignment, type FrameNumber, mapPair, type Pair } from '#sim';
 import { findHarm, outcomeFinder } from '#view/compare';
 import { fileProblemText } from '#view/export';
+import { readAhead } from '#view/summary';
 import type { Catalogue } from '#view/text';
 import { comparisonState, runWithoutScenes } from '../state/comparison.ts';
 import { sessionState } from '../state/run-state.ts';
@@ -30,7 +31,7 @@ async function create(session: Session): Promise<Comparison> {
     session.store.setState({ notice: { code: 'no-comparison', detail: text ? fileProblemText(text, problem) : '' } });
   };
   const isLesson = (): boolean => hasAuthor(stageScene.get(session));
-  const comparison = new (await loadComparison())(session, { outcomeFinder: finderOf, findHarm: harmOf, isLesson, onProblem });
+  const comparison = new (await loadComparison())(session, { outcomeFinder: finderOf, findHarm: harmOf, readAhead, isLesson, onProblem });
   shareScene(session, comparison.sessions[1]);
   comparison.store.subscribe(({ runs }) => comparisonState.set(session, { open: runs && { ...runs, comparison } }));
   for (const [position, own] of comparison.sessions.entries()) {

@@ -111,15 +111,24 @@ function* changesIn(
     for (const [aspect, read] of Object.entries(ASPECTS)) {
       // A crash sets the commit index back to the saved one, which depends only on when the node last synced its log.
       if (aspect === 'commit' && before.health !== node.health) continue;
+      if (isUnchanged(aspect, before, node)) continue;
       const value = read(node);
       if (read(before) !== value) yield [`${aspect} ${node.id}`, node.id, value];
     }
   }
-  for (const { call, node, status, result } of calls === previous.calls ? [] : calls) {
-    const before = previous.calls.find((each) => each.call === call);
+  // A frame holds the latest calls in order, so the earlier frame has them at a fixed offset.
+  const offset = previous.calls.findIndex((each) => each.call === calls[0]?.call);
+  for (const [position, { call, node, status, result }] of calls === previous.calls ? [] : calls.entries()) {
+    const before = offset < 0 ? undefined : previous.calls[offset + position];
     if (status !== (before?.status ?? 'pending')) yield [`call ${call}`, node, JSON.stringify([status, result])];
   }
   for (const { property, nodes } of violations.slice(previous.violations.length)) yield ['violation', nodes[0] ?? 0, property];
+}
+
+/** Frames share the parts that have not changed, which saves turning the larger aspects into text at every event. */
+function isUnchanged(aspect: string, before: NodeView, after: NodeView): boolean {
+  if (aspect === 'log') return before.log === after.log;
+  return aspect === 'members' ? before.conf === after.conf : aspect === 'values' && before.pairs === after.pairs;
 }
 
 /** Message ids differ between runs, so a message stands for its type and its ends. */

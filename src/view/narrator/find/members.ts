@@ -25,8 +25,9 @@ export function newConfiguration({ run, from, to }: Range): Candidate {
 function repeatedChange({ run, from, to }: Range): Candidate {
   const changes = reconfigurationsBetween(run, from, to).filter((each) => each.changes.length > 0);
   const requests = changes.length === 0 ? [] : summarize(run, 0, to).requests;
+  const byChanges = Map.groupBy(requests, ({ kind }) => (kind.type === 'change' ? JSON.stringify(kind.changes) : ''));
   const originalOf = (change: Reconfiguration): Candidate => {
-    const alike = requests.filter(({ kind }) => kind.type === 'change' && JSON.stringify(kind.changes) === JSON.stringify(change.changes));
+    const alike = byChanges.get(JSON.stringify(change.changes)) ?? [];
     const request = alike.findLast(({ committed }) => committed !== undefined && committed.frame < change.frame);
     if (request === undefined || alike.some(({ entry }) => entry?.index === change.index)) return undefined;
     return { type: 'change-repeated', request, index: change.index, covers: [`repeat ${change.index}`, 'copied-proposal'], isPoint: true };

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { marksOf } from '../../step/index.ts';
 import { EN } from '../../text/en.ts';
 import { ZH } from '../../text/zh.ts';
@@ -25,6 +25,20 @@ test('a removed leader that has not stepped down is not called healthy', () => {
   expect(run.settle().state.type).toBe('leader-removed');
   expect(textOf(run.write('1', 2))).toContain('Node 1 was removed, but still acts as the leader. It cannot commit a new write.');
   expect(run.wait(1_000_000).world.head.nodes.map(({ pairs }) => pairs.get('x'))).toEqual([undefined, undefined, undefined]);
+});
+
+test('the outcome of many membership changes does not compare every pair of them', () => {
+  const CHANGES = 60;
+  const run = led({ voters: 3, learners: 1 });
+  for (let i = 0; i < CHANGES; i++)
+    run.give({ ...remove(4), changes: [{ type: i % 2 === 0 ? 'ConfChangeAddNode' : 'ConfChangeAddLearnerNode', nodeId: 4 }] }).wait(60_000);
+  run.settle();
+  const stringify = vi.spyOn(JSON, 'stringify');
+  textOf(run);
+  const comparisons = stringify.mock.calls.filter(([value]) => value?.[0]?.nodeId === 4).length;
+  stringify.mockRestore();
+  expect(comparisons).toBeGreaterThan(0);
+  expect(comparisons).toBeLessThan(CHANGES * CHANGES);
 });
 
 describe.each([{}, PAPER])('%o', (options) => {
