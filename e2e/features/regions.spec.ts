@@ -216,3 +216,18 @@ test.describe('on a phone', () => {
     await leadSplitAndMove(page, cluster, (what) => what.tap());
   });
 });
+
+test('the Move form finds a half-done move again after a reload', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#region-epochs?step=62&region=1&view=cluster');
+  await cluster.faster();
+  await openPanel(page);
+  await cluster.button('Add node 4 as a learner').click();
+  if (await transport(page).play.isVisible()) await transport(page).play.click();
+  await expect(cluster.button('Promote node 4, demote node 3')).toBeEnabled();
+  await cluster.pause();
+  await page.reload();
+  await cluster.settled();
+  if (!(await page.getByRole('region', { name: 'Move a replica of region 1' }).isVisible())) await openPanel(page);
+  await expect(cluster.button('Promote node 4, demote node 3')).toBeEnabled();
+});

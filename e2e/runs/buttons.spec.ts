@@ -284,3 +284,19 @@ test('long logs are drawn once for their export, and their PNG is refused before
   for (const sentence of [EXPORT_WORDS.en.exports.picture.drawing, EXPORT_WORDS.en.exports.picture.tooLarge])
     expect(text).toContain(sentence);
 });
+
+test('after an append with an unknown result, Responses repeats the run with retries', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60');
+  await cluster.pause();
+  await page.keyboard.press('ArrowRight');
+  await cluster.choose('client', 'Append a letter');
+  await cluster.button('Crash the leader').click();
+  await page.keyboard.press('u');
+  await cluster.settled();
+  await cluster.show('client');
+  await cluster.button('Repeat this run with a client that retries').click();
+  await expect(page.getByText('waiting …')).toBeVisible();
+  await page.keyboard.press('u');
+  await expect(page.getByText(/^after [\d.]+ ms: done.*attempt 2 of 4/)).toBeVisible();
+});

@@ -232,6 +232,8 @@ describe('what is wrong is told with its line and its column', () => {
     ['scenario: x\ncluster:\n  voters: 500', 3, 11, 'bad-option'],
     ['scenario: x\ncluster:\n  leaseReads: on', 3, 15, 'bad-option'],
     [steps('explode 3'), 3, 3, 'unknown-verb'],
+    [steps('region 2 expect leader'), 3, 3, 'region-with-step'],
+    [steps('region 2 when leader: crash 1'), 3, 3, 'region-with-step'],
     [steps('crash'), 3, 8, 'expected'],
     [steps('crash 102'), 3, 9, 'bad-node'],
     [steps('crash old'), 3, 9, 'unknown-name'],

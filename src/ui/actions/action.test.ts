@@ -104,3 +104,14 @@ test('writes that are given before the run has recorded the first get different 
   await vi.waitFor(() => expect(values()).toHaveLength(3), { timeout: 30_000 });
   expect(values()).toEqual(['7', '8', '9']);
 });
+
+test('the leader’s own menu transfers the leadership to a voter that it can reach', async () => {
+  const { session, leader } = await electedCluster();
+  const [down, cutOff, successor] = [1, 2, 3, 4, 5].filter((id) => id !== leader);
+  await session.act({ type: 'crash', node: down }, { type: 'cut', from: leader, to: cutOff, both: true });
+  const context = contextOf(session, leader);
+  const items = NODE_MENU.flat().filter((action) => action.fits?.(context) && /^Transfer/.test(action.menuLabel?.(EN, context)));
+  expect(items.map((action) => [action.menuLabel(EN, context), action.command(context)])).toEqual([
+    [`Transfer leadership to node ${successor}`, { type: 'transfer-leader', node: leader, to: successor }],
+  ]);
+});

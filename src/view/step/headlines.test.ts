@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { framesOfActs, PRESETS, playRule, presetScenario, ruleById } from '#scenario';
-import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
+import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments, regionFrame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { hubCommand, topologyCommand } from '../network/topology.ts';
@@ -150,4 +150,10 @@ test('between events, two leaders of one term are not described as one', () => {
   const [safe, unsafe] = playRule(ruleById('one-vote'), WITH_PROGRAMS).map(({ frames }) => stateText(EN, frames.at(-1)));
   expect(safe).toBe(EN.story.state.leads(1));
   expect(unsafe).toBe('There are 2 leaders in the same term.');
+});
+
+test('among several regions, the headline names the region that the node leads', () => {
+  const { frames } = playedOnce(presetScenario('two-regions'));
+  const headlines = [1, 2].map((region) => stateText(EN, regionFrame(frames[60], region)));
+  expect(headlines).toEqual([1, 2].map((region) => expect.stringMatching(`^Node \\d is the leader of region ${region}\\.$`)));
 });

@@ -1,4 +1,5 @@
 /** Invites a newcomer to try something on a healthy cluster. What is wrong with any other is the subject of its outcome. */
+import type { NodeId } from '#raft';
 import { type Command, type Frame, leaderOf, type NodeView } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { newcomersOf } from './configurations/newcomers.ts';
@@ -50,15 +51,22 @@ export function isDown({ health, incarnation, member, faults }: NodeView): boole
   return health === 'down' && incarnation > 0 && member?.isGone !== true && !faults.lost;
 }
 
+/** Says that a node leads. Among several regions it names the frame's own, because the others have their own leaders. */
+export function leaderText({ story: { state } }: Catalogue, { nodes, regions = [] }: Frame, leader: NodeId): string {
+  const region = regions.length > 1 ? regions.findIndex((each) => each.nodes === nodes) + 1 : 0;
+  return region === 0 ? state.leads(leader) : state.leadsRegion(leader, region);
+}
+
 /** The headline between events. It says which node leads, and makes no forecast. */
-export function stateText({ story: { state } }: Catalogue, frame: Frame): string {
+export function stateText(text: Catalogue, frame: Frame): string {
+  const { state } = text.story;
   const { nodes } = frame;
   const leader = leaderOf(frame);
   const leaders = nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader' && node.term === leader?.term);
   // Each etcd cluster counts its own terms.
   const isOneCluster = leaders.every(({ cluster }) => cluster === leader?.cluster);
   if (leaders.length > 1 && isOneCluster) return state.severalLead(leaders.length);
-  if (leader !== undefined) return state.leads(leader.id);
+  if (leader !== undefined) return leaderText(text, frame, leader.id);
   // Given logs can have nodes that are down before the others start.
   if (frame.event.type === 'origin') return state.start;
   if (nodes.every(({ health }) => health !== 'up') && nodes.some(({ incarnation }) => incarnation > 0)) return state.down;

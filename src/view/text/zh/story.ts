@@ -94,6 +94,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     end: '场景结束',
     silence: '没有心跳：选举计时器正在倒计时',
     leads: (node) => `${ref.node(node)} 是领导者。`,
+    leadsRegion: (node, region) => `${ref.node(node)} 是 Region ${region} 的领导者。`,
     severalLead: (count) => `同一任期内有 ${count} 个领导者。`,
     leaderless: '当前没有领导者。',
     down: '所有节点均已宕机。',
