@@ -133,6 +133,8 @@ test('the tables list every option with its default', () => {
       'leaderStickiness',
       'membership',
       'raftexample',
+      'roundTrips',
+      'sites',
       'snapshots',
     ]),
   );
@@ -144,7 +146,8 @@ test('the tables list every option with its default', () => {
     const name = option?.text ?? '';
     const context =
       name === 'epochs' || name === 'leaderMissing' ? ['regions: a on 1 2 3'] : name === 'snapshots' ? ['algorithm: paper'] : [];
-    if (value?.text === 'none' && name !== 'change') expect(clusterOf([]), name).toHaveProperty(name, []);
+    if (name === 'sites' || name === 'roundTrips') expect([value?.text, clusterOf([])[name]], name).toEqual(['none', undefined]);
+    else if (value?.text === 'none' && name !== 'change') expect(clusterOf([]), name).toHaveProperty(name, []);
     else if (value?.text === 'as electionTick') expect(clusterOf([]), name).not.toHaveProperty(name);
     else expect(clusterOf([...context, `${name}: ${value?.text}`]), name).toEqual(clusterOf(context));
   }

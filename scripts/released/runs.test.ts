@@ -83,6 +83,37 @@ testFormats([
       [{ type: 'get', key: 'x', local: true }, 'a'],
     ],
   })),
+  ...Object.entries({
+    link: () => playLink(golden('sites-link.txt').trim()),
+    'scenario file'() {
+      const { scenario, frames } = runScenarioFile(readScenarioFile(golden('sites.raft')).file);
+      return { ...scenario, last: frames.at(-1) };
+    },
+  }).map(([form, play]) => ({
+    format: `the options \`sites\` and \`roundTrips\` in a ${form}`,
+    open() {
+      const { cluster, last } = play();
+      const [{ askedAt, endedAt }] = last.calls;
+      return { sites: cluster.sites, roundTrips: cluster.roundTrips, latency: endedAt - askedAt, hash: last.hash };
+    },
+    means: {
+      sites: [
+        { name: 'East', nodes: [1, 2] },
+        { name: 'Central', nodes: [3, 4] },
+        { name: 'Väst', nodes: [5] },
+      ],
+      roundTrips: {
+        inside: 2_000,
+        between: [
+          ['East', 'Central', 20_000],
+          ['East', 'Väst', 70_000],
+          ['Central', 'Väst', 50_000],
+        ],
+      },
+      latency: 72_257,
+      hash: 4_530_648_038_477_072,
+    },
+  })),
   {
     format: 'the option `change` in a link',
     open() {

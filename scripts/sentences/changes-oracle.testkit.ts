@@ -8,8 +8,21 @@ import { leads, runs } from './evidence.testkit.ts';
 export const shortestTimeout = ({ setup }) => setup.tick * setup.electionTick;
 export const longestTimeout = ({ setup }) => setup.tick * (setup.electionTick + (setup.electionSpread ?? setup.electionTick));
 export const inRange = (run) => run.frames.slice(run.from + 1);
+export const siteNameOf = ({ setup }, id) => setup.sites.find(({ nodes }) => nodes.includes(id)).name;
+
+export function roundTripOf({ setup: { roundTrips } }, one, other) {
+  return one === other ? roundTrips.inside : roundTrips.between.find((trip) => trip.includes(one) && trip.includes(other))[2];
+}
+
+export function healthyLink(run, from, to) {
+  const link = { ...run.setup, drops: [], holds: [] };
+  if (link.sites === undefined) return link;
+  const latency = roundTripOf(run, siteNameOf(run, from), siteNameOf(run, to)) / 2;
+  return { ...link, latency, jitter: Math.min(link.jitter, Math.floor(latency / 10)) };
+}
+
 export const linkAt = (run, { links }, from, to) =>
-  links.find((link) => link.from === from && link.to === to) ?? { ...run.setup, drops: [], holds: [] };
+  links.find((link) => link.from === from && link.to === to) ?? healthyLink(run, from, to);
 
 const isClosed = ({ cut, hold, loss }) => cut || hold || loss >= 1_000;
 const membersOf = ({ conf }) => [...conf.voters, ...conf.votersOutgoing, ...conf.learners];

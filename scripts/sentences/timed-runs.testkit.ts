@@ -1,6 +1,6 @@
 /** Seeded runs in which time is the point: slow links and disks, retries, transfers and failovers, with or without steady writes. */
 import { Random } from '#raft';
-import { leaderOf } from '#sim';
+import { leaderOf, SITE_VERBS, siteCommands } from '#sim';
 import { SettlingRun } from '../../src/view/narrator/range/outcome.testkit.ts';
 
 const CLUSTERS = [
@@ -13,10 +13,11 @@ const CLUSTERS = [
   { leaseReads: true, checkQuorum: true, voters: 3 },
 ];
 
-export function timedRun(seed) {
+/** `options` are added to those that the seed chooses. With sites, whole sites fail too. */
+export function timedRun(seed, options = {}) {
   const random = new Random(seed, 11);
   const pick = (items) => items[random.below(items.length)];
-  const run = new SettlingRun(CLUSTERS[seed % CLUSTERS.length], seed);
+  const run = new SettlingRun({ ...CLUSTERS[seed % CLUSTERS.length], ...options }, seed);
   const nodes = () => run.world.head.nodes;
   const any = () => pick(nodes()).id;
   const leader = () => leaderOf(run.world.head)?.id ?? 1;
@@ -39,6 +40,7 @@ export function timedRun(seed) {
       }),
     () => run.world.setup.algorithm === undefined && run.give({ type: 'transfer-leader', node: leader(), to: any() }),
     () => pause(any()),
+    ...(options.sites ? SITE_VERBS : []).map((verb) => () => run.give(...siteCommands(run.world.head, verb, pick(options.sites).nodes))),
   ];
   run.settle();
   if (seed % 3 === 0) run.give({ type: 'write-every', micros: 60_000 }).wait(400_000);

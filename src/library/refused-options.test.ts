@@ -27,6 +27,15 @@ test.each([
   expect(describeProblem(problem)).toContain(sentence);
 });
 
+test('the library takes sites as a file does, or from another cluster, and names a mistake', () => {
+  const setupOf = (options) => new Cluster(options).toScenario().cluster;
+  const setup = setupOf({ sites: 'East 1 2 | West 3', roundTrips: '30ms' });
+  expect(setup).toMatchObject({ voters: 3, roundTrips: { between: [['East', 'West', 30_000]] } });
+  expect(setupOf({ sites: setup.sites, roundTrips: setup.roundTrips })).toEqual(setup);
+  expect(() => new Cluster({ sites: 'East 1 2 | West 3' })).toThrow('The round trip East <-> West is missing.');
+  expect(() => new Cluster({ sites: [2, 1], roundTrips: '30ms' })).toThrow('Write “sites: A 1 2 | B 3 4 | C 5”');
+});
+
 test('no option is refused without a reason', () => {
   for (const option of Object.keys(DEFAULT_SETUP)) {
     for (const value of ['9999999999', 'x'])

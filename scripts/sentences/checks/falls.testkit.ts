@@ -1,5 +1,7 @@
 /** The checks of the claims that say why a leader fell, or why none is elected. */
+
 import { tickOf } from '#sim';
+import { healthyLink } from '../changes-oracle.testkit.ts';
 import { lastEntryOf, runs } from '../evidence.testkit.ts';
 import { failedSinceLeader } from './leaders.testkit.ts';
 import { isMajority, isNewer, linkOf } from './shared.testkit.ts';
@@ -101,7 +103,7 @@ function lostRequests(run, { candidate: id, isPreVote, areAll }) {
 }
 
 const IS_SLOW = {
-  latency: (run) => run.last.links.some(({ from, to }) => linkOf(run, from, to).latency > run.setup.latency),
+  latency: (run) => run.last.links.some(({ from, to }) => linkOf(run, from, to).latency > healthyLink(run, from, to).latency),
   disks: (run) => run.last.nodes.some(({ faults }) => faults.flushLatency > run.setup.flushLatency),
 };
 

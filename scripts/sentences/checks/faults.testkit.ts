@@ -1,7 +1,9 @@
 /** The checks of the list of faults that are in force. */
+
 import { LIMITS } from '#sim';
+import { healthyLink } from '../changes-oracle.testkit.ts';
 import { runs } from '../evidence.testkit.ts';
-import { areSame, idsWith, linkOf } from './shared.testkit.ts';
+import { areSame, idsWith, linkOf, longestDelayOf } from './shared.testkit.ts';
 
 const DISK_AND_CLOCK = {
   'clock-slow': ({ tickPerMille }) => tickPerMille > 1_000,
@@ -29,7 +31,7 @@ const LINKS = {
   drops: ({ drops }) => drops?.length > 0,
   holds: ({ holds }) => holds?.length > 0,
   hold: ({ hold }) => hold,
-  delay: ({ latency, jitter }, setup) => latency + jitter > setup.latency + setup.jitter,
+  delay: (link, healthy) => longestDelayOf(link) > longestDelayOf(healthy),
   duplicate: ({ duplicate }) => duplicate > 0,
   reorder: ({ reorder }) => reorder,
 };
@@ -43,7 +45,7 @@ function isInForce(run, { fault: { type, groups, ways, nodes } }) {
   }
   if (ways === undefined) return areSame(nodes, idsWith(run, PROCESSES[type] ?? (({ faults }) => DISK_AND_CLOCK[type](faults, setup))));
   const links = ways.length === 0 ? [setup, ...last.links] : ways.map((way) => linkOf(run, ...way));
-  return links.every((link) => LINKS[type](link, setup));
+  return links.every((link) => LINKS[type](link, link.from ? healthyLink(run, link.from, link.to) : link));
 }
 
 export function hasNoFault({ last, setup }) {

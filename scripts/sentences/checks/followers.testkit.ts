@@ -1,10 +1,21 @@
 /** The checks of claims about followers: whether they keep up, what they have lost, and whether they take part. */
+
 import { entriesOf } from '#sim';
-import { installersOf, isStoredByMajority, lacks, lagsOf, linkAt, overwritesOf, shortestTimeout } from '../changes-oracle.testkit.ts';
+import {
+  healthyLink,
+  installersOf,
+  isStoredByMajority,
+  lacks,
+  lagsOf,
+  linkAt,
+  overwritesOf,
+  shortestTimeout,
+} from '../changes-oracle.testkit.ts';
 import { hasCommitted, lastEntryOf, leads, runs } from '../evidence.testkit.ts';
 import {
   acknowledges,
   areSame,
+  areSites,
   at,
   eachNode,
   exchanges,
@@ -12,8 +23,10 @@ import {
   isMajority,
   isMemberOf,
   isShare,
+  isSlowLink,
   lacksSnapshot,
   linkOf,
+  longestDelayOf,
   stepsOf,
 } from './shared.testkit.ts';
 
@@ -71,10 +84,10 @@ function isCause(run, { node: id, cause }) {
   const links = run.leading.flatMap((leader) => [linkAt(run, run.last, leader.id, id), linkAt(run, run.last, id, leader.id)]);
   if (type === 'lossy-link')
     return run.losses.some((flight) => isOwn(flight) && flight.lostBy === 'chance') && (isOver || links.some(({ loss }) => loss > 0));
-  const normal = run.setup.latency + run.setup.jitter;
-  const isDelayed = ({ flights, number }) =>
-    flights.some((each) => isOwn(each) && each.due - each.sentAt > normal) && lacks(run, id, number) > 0;
-  return run.frames.some(isDelayed) && (isOver || links.some(({ latency, jitter }) => latency + jitter > normal));
+  const isLate = ({ due, sentAt, message: { from, to } }) => due - sentAt > longestDelayOf(healthyLink(run, from, to));
+  const isDelayed = ({ flights, number }) => flights.some((each) => isOwn(each) && isLate(each)) && lacks(run, id, number) > 0;
+  const isStillSlow = run.leading.some((leader) => isSlowLink(run, leader.id, id) || isSlowLink(run, id, leader.id));
+  return run.frames.some(isDelayed) && (isOver || isStillSlow);
 }
 
 function wereBehind(run, { parts }) {
@@ -147,7 +160,9 @@ const ABSENCES = {
   'later-term': (_, node, leader) => node.term > leader.term,
 };
 const areAbsent = (run, leader, absences) =>
-  absences.every(({ cause, nodes }) => eachNode(run, nodes, (node) => ABSENCES[cause](run, node, leader)));
+  absences.every(
+    ({ cause, nodes, sites }) => areSites(run, sites, nodes) && eachNode(run, nodes, (node) => ABSENCES[cause](run, node, leader)),
+  );
 
 function wereNotNeeded(run, { absences }) {
   const absent = absences.flatMap(({ nodes }) => nodes);

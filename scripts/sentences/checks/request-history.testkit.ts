@@ -1,8 +1,9 @@
 /** The checks of claims about retries, repeated entries, and how a read was served. */
+
 import { entriesOf } from '#sim';
 import { entryOn, isSame, leads, requestIn } from '../evidence.testkit.ts';
 import { forwardOf, isHandedOver, REFUSALS, timedOut } from './requests.testkit.ts';
-import { isDiscarded, isOk, linkOf, ofRequest, statusOf } from './shared.testkit.ts';
+import { isDiscarded, isOk, isSlowLink, ofRequest, statusOf } from './shared.testkit.ts';
 
 export const retriesOf = (run, { call }) => run.frames.filter(({ event }) => event.type === 'retry' && event.call === call);
 const appliedAt = (run, { call }, type) => [...new Set(run.factsOf(type).flatMap(({ fact }) => (fact.call === call ? fact.index : [])))];
@@ -60,8 +61,7 @@ function wasSlow(run, request, { node, time }) {
   const isCopy = ({ message, due, sentAt }) =>
     message.to === node && due - sentAt === time && message.entries.some((entry) => run.isEntryOf(request, entry));
   const { number, event } = run.frames.find((frame) => frame.event.type === 'deliver' && isCopy(frame.event.flight));
-  const { latency, jitter } = linkOf({ ...run, last: run.frames[event.flight.sentIn] }, event.flight.message.from, node);
-  return number > run.from && latency + jitter > run.setup.latency + run.setup.jitter;
+  return number > run.from && isSlowLink({ ...run, last: run.frames[event.flight.sentIn] }, event.flight.message.from, node);
 }
 
 export const REQUEST_HISTORY_CHECKS = {

@@ -1,5 +1,7 @@
 /** The questions that several checks ask about requests, majorities and links. `run` is the `Evidence` of a range. */
+
 import { entriesOf } from '#sim';
+import { healthyLink, linkAt, siteNameOf } from '../changes-oracle.testkit.ts';
 import { isSame, lastEntryOf, runs } from '../evidence.testkit.ts';
 
 export const stepsOf = (run) => run.frames.slice(run.from + 1);
@@ -72,7 +74,16 @@ export function isShare(run, { conf }, counts, halves) {
 
 // Links.
 
-export const linkOf = ({ last, setup }, from, to) => last.links.find((link) => link.from === from && link.to === to) ?? setup;
+export const linkOf = (run, from, to) => linkAt(run, run.last, from, to);
+export const longestDelayOf = ({ latency, jitter }) => latency + jitter;
+export const isSlowLink = (run, from, to) => longestDelayOf(linkOf(run, from, to)) > longestDelayOf(healthyLink(run, from, to));
+/** Sites are named only for exactly their nodes. */
+export const areSites = (run, names, ids) =>
+  names === undefined ||
+  areSame(
+    ids,
+    run.last.nodes.flatMap(({ id }) => (names.includes(siteNameOf(run, id)) ? id : [])),
+  );
 export const isCut = (run, a, b) => linkOf(run, a, b).cut === true && linkOf(run, b, a).cut === true;
 export const isDropped = ({ lostBy }) => lostBy === 'dropped' || lostBy === 'filter';
 

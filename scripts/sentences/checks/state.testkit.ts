@@ -1,13 +1,16 @@
 /** The checks of claims about what holds at the end of a range. */
+
 import { entriesOf, followsRaft } from '#sim';
 import { hasMajority, serverAt } from '../changes-oracle.testkit.ts';
 import { entryOn, hasCommitted, isSame, lastEntryOf, leads, runs } from '../evidence.testkit.ts';
 import {
   acknowledges,
+  areSites,
   carries,
   eachNode,
   exchanges,
   halvesOf,
+  idsWith,
   isEntryCommitted,
   isMajority,
   isMajorityOfNodes,
@@ -115,7 +118,8 @@ function areLogsAhead(run, { node, last, ahead, unreached }) {
   );
 }
 
-function isDivided(run, { sides }) {
+function isDivided(run, { sides, sideSites }) {
+  if (!sides.every((side, position) => areSites(run, sideSites?.[position], side))) return false;
   const isApart = (side) => sides.flat().every((to) => side.includes(to) || side.every((from) => linkOf(run, from, to).cut));
   const areSidesOf = ({ conf }) =>
     sides.every((side) => !isMajority(conf, (id) => side.includes(id))) &&
@@ -148,7 +152,13 @@ export const STATE_CHECKS = {
     isShare(run, run.node(node), (voter) => run.node(node).votes.some(({ id, granted }) => id === voter.id && granted), votes),
   'cannot-win': (run, { node }) => isForecast(run) && !leads(run.node(node)),
   'logs-ahead': areLogsAhead,
-  running: (run, { running }) => run.last.nodes.some((node) => isShare(run, node, runs, running)),
+  running: (run, { running, downSites }) =>
+    run.last.nodes.some((node) => isShare(run, node, runs, running)) &&
+    areSites(
+      run,
+      downSites,
+      idsWith(run, (node) => !runs(node)),
+    ),
   divided: isDivided,
 
   healthy: (run, { node, hasSteadyWrites }) =>

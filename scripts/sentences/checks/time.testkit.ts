@@ -1,8 +1,8 @@
 /** Checks the claims about latencies and outages. */
-import { hasMajority, serverAt as linkedLeaderAt, winsOf } from '../changes-oracle.testkit.ts';
+import { hasMajority, serverAt as linkedLeaderAt, roundTripOf, siteNameOf, winsOf } from '../changes-oracle.testkit.ts';
 import { lastEntryOf } from '../evidence.testkit.ts';
 import { steadyRequests } from './requests.testkit.ts';
-import { acknowledges, at, isMajorityOfNodes, linkOf } from './shared.testkit.ts';
+import { acknowledges, at, isMajorityOfNodes, isSlowLink } from './shared.testkit.ts';
 
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 
@@ -105,14 +105,39 @@ const acknowledgedWrites = (run) =>
 
 function slowVoters(run, { nodes, areNeeded }) {
   const { leader, setup } = run;
-  const isSlowLink = ({ latency, jitter }) => latency + jitter > setup.latency + setup.jitter;
   const isSlow = ({ id, faults }) =>
-    faults.flushLatency > setup.flushLatency || isSlowLink(linkOf(run, leader.id, id)) || isSlowLink(linkOf(run, id, leader.id));
+    faults.flushLatency > setup.flushLatency || isSlowLink(run, leader.id, id) || isSlowLink(run, id, leader.id);
   const isFast = (node) => node.id === leader.id || (acknowledges(run, leader)(node) && node.term <= leader.term && !isSlow(node));
   return nodes.every((id) => isSlow(run.node(id))) && areNeeded === !isMajorityOfNodes(run, leader, isFast);
 }
 
+/** The nodes that had the entry, and are no further from the leader than the site, were a majority. */
+function isCommitAcross(run, { request: named, time, site, forwardedFrom }) {
+  const request = run.request(named);
+  const [{ step, node }] = run.commitsOf(request);
+  const home = siteNameOf(run, node);
+  const distanceOf = (name) => (name === home ? undefined : roundTripOf(run, home, name));
+  const holders = run.holdersOf(request, step);
+  const hasMajorityWithin = (limit) =>
+    isMajorityOfNodes(
+      at(run, step),
+      run.node(node, step - 1),
+      ({ id }) => holders.includes(id) && (distanceOf(siteNameOf(run, id)) ?? -1) <= limit,
+    );
+  const { node: asked } = run.callOf(request);
+  return (
+    tookThatLong(run, run.callOf(request), { time, shares: [] }) &&
+    holders.some((id) => siteNameOf(run, id) === site.name) &&
+    site.roundTrip === distanceOf(site.name) &&
+    hasMajorityWithin(site.roundTrip ?? -1) &&
+    (forwardedFrom?.name ?? home) === siteNameOf(run, asked) &&
+    forwardedFrom?.roundTrip === distanceOf(siteNameOf(run, asked)) &&
+    time >= (site.roundTrip ?? 0) + (forwardedFrom?.roundTrip ?? 0)
+  );
+}
+
 export const TIME_CHECKS = {
+  'site-commit': isCommitAcross,
   outages: areOutages,
   took: (run, claim) => tookThatLong(run, run.callOf(run.request(claim.request)), claim),
   'fate-took': (run, { request, time }) => tookThatLong(run, run.callOf(run.request(request)), { time, shares: [] }),

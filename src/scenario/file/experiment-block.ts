@@ -97,11 +97,12 @@ export class ExperimentBlock {
     const differInDefaults = [...this.#rows.values()].some(({ options }) => decidesDefaults(options.keys()));
     const variants = [...this.#rows].flatMap(([label, { line, options }]) => {
       const parameters = new Map([...options].filter(([key]) => key.startsWith('$')));
-      const merged = new Map([...base, ...options].filter(([key]) => !parameters.has(key)));
+      const inherited = Array.from(base, ([key, written]) => [key, { ...written, isInherited: true }] as const);
+      const merged = new Map<string, Written>([...inherited, ...options].filter(([key]) => !parameters.has(key)));
       const cluster = clusterOf(merged);
       for (const problem of problems.splice(known)) {
-        const inherited = ofBase.find((each) => each.line === problem.line && each.code === problem.code);
-        found.add(inherited ?? (problem.line === line.number ? problem : { ...problem, line: line.number, column: line.at }));
+        const ofCluster = ofBase.find((each) => each.line === problem.line && each.code === problem.code);
+        found.add(ofCluster ?? (problem.line === line.number ? problem : { ...problem, line: line.number, column: line.at }));
       }
       if (cluster === undefined) return [];
       const gaps = gapsIn(merged, cluster, kind, differInDefaults ? line.number : undefined);

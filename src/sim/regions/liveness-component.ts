@@ -8,7 +8,7 @@ import type { FrameNumber, VirtualTime } from '../command.ts';
 import { BYTES } from '../cost.ts';
 import type { NodeView } from '../frame.ts';
 import { isQuorum } from '../monitors/monitor.ts';
-import { defaultSettings } from '../network/links.ts';
+import { baselineOf } from '../network/links.ts';
 import { STREAM, stream } from '../streams.ts';
 import type { SimEvent } from '../world-types.ts';
 import type { Component, ComponentHost, ComponentViews } from './component.ts';
@@ -94,7 +94,7 @@ export class LivenessComponent implements Component {
 
   private isDelivered(from: NodeId, to: NodeId): boolean {
     const changed = this.host.frame().links.find((link) => link.from === from && link.to === to);
-    const { cut, hold, loss } = changed ?? defaultSettings(this.host.setup);
+    const { cut, hold, loss } = changed ?? baselineOf(this.host.setup)(from, to);
     return !cut && !hold && (loss === 0 || this.lossRandom.below(1_000) >= loss);
   }
 

@@ -24,7 +24,7 @@ interface Problem {
 
 type Translated = Readonly<Record<Language, string>>;
 type Pitfall = keyof FileErrors['pitfall'];
-type WarningReason = CommandNote | Pitfall | 'legacy-change' | 'unstated-options' | 'at-limit';
+type WarningReason = CommandNote | Pitfall | 'legacy-change' | 'unstated-options' | 'short-timeout' | 'at-limit';
 
 interface Diagnosis {
   readonly actual?: Translated;
@@ -90,6 +90,7 @@ function warningReason({ events, language, manual }: Catalogue, reason: WarningR
   const errors = FILE_ERRORS[language];
   if (reason === 'at-limit') return manual.atLimit(LIMITS.deliveries, LIMITS.timerEvents);
   if (reason === 'unstated-options') return errors.unstatedOptions;
+  if (reason === 'short-timeout') return errors.shortTimeout;
   if (reason === 'legacy-change') return errors.legacyChange;
   const isPitfall = (each: string): each is Pitfall => Object.hasOwn(errors.pitfall, each);
   return isPitfall(reason) ? errors.pitfall[reason] : events.note[reason];

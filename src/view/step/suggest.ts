@@ -1,6 +1,6 @@
 /** Invites a newcomer to try something on a healthy cluster. What is wrong with any other is the subject of its outcome. */
 import type { NodeId } from '#raft';
-import { type Command, type Frame, leaderOf, type NodeView } from '#sim';
+import { type Command, type Frame, leaderOf, type NodeView, type Site, type SiteSetup, siteCommands, sitesAmong } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 import { newcomersOf } from './configurations/newcomers.ts';
 
@@ -15,6 +15,8 @@ export interface Invitation {
   readonly remedyOnly?: string;
   /** The course is offered before the user's first command, and after the last suggestion. */
   readonly offersCourse?: boolean;
+  /** The act concerns a whole site, so its button has these words and commands. */
+  readonly atSite?: { readonly label: string; readonly commands: readonly [Command, ...Command[]] };
 }
 
 /** Call it only if the frame's leader serves clients. `done`: the commands of the run so far. */
@@ -28,6 +30,24 @@ export function invitation({ story }: Catalogue, frame: Frame, done: readonly Co
   if (!has('crash')) return { act: 'crash', text: done.length === 0 ? words.crash : words.crashNext, offersCourse: done.length === 0 };
   if (frame.nodes.length > 1 && !has('partition', 'topology', 'cut')) return { act: 'isolate', text: words.isolate };
   return write ?? { act: undefined, text: words.more, offersCourse: true };
+}
+
+/** In a cluster with sites, an invitation to crash, cut off or restart concerns a whole site: the leader's, or one that is down. */
+export function siteInvitation({ sites: words }: Catalogue, frame: Frame, setup: SiteSetup, idea: Invitation): Invitation {
+  const { act } = idea;
+  if (act !== 'crash' && act !== 'isolate' && act !== 'restart') return idea;
+  const isMeant = ({ nodes }: Site): boolean =>
+    act === 'restart' ? frame.nodes.every((node) => !nodes.includes(node.id) || isDown(node)) : nodes.includes(leaderOf(frame)?.id ?? 0);
+  const site = sitesAmong(setup, frame.nodes.length).find(isMeant);
+  const [first, ...others] = site === undefined ? [] : siteCommands(frame, act, site.nodes);
+  if (site === undefined || first === undefined) return idea;
+  const atSite = { label: words.command[act]([site.name]), commands: [first, ...others] as const };
+  return {
+    ...idea,
+    text: words.invitation[act](site.name),
+    atSite,
+    ...(act === 'restart' && { remedyOnly: words.invitation.restartNext(site.name) }),
+  };
 }
 
 /** Offers to make the latest new node a member. That needs a leader. */

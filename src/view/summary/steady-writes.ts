@@ -1,5 +1,5 @@
 /** Records the steady client's writes, and the commands that change how long a write takes. */
-import { type ClusterSetup, type Frame, type FrameNumber, nodeIn, nodeOf } from '#sim';
+import { baseDelay, type ClusterSetup, type Frame, type FrameNumber, nodeIn, nodeOf } from '#sim';
 import { type AtStep, countUpTo, factsBetween, knownAt, type RequestFate } from './facts.ts';
 import { fateAt, type RequestRecord } from './request-record.ts';
 
@@ -7,6 +7,8 @@ import { fateAt, type RequestRecord } from './request-record.ts';
 const SAMPLE = 5;
 /** The first write after a change can wait for a probe or for older messages, so fewer writes than this say little about the others. */
 export const TELLING_WRITES = 3;
+
+const CLIENT_COMMANDS: readonly string[] = ['request', 'write-every'];
 
 export class SteadyWrites {
   /** In the order of sending. The client sends one write at a time, so only the last can still be pending. */
@@ -21,11 +23,14 @@ export class SteadyWrites {
   /** Takes the frame of each command of the user. */
   addCommand(previous: Frame, frame: Frame): void {
     const speedsIn = ({ nodes, links }: Frame): string => {
-      const changed = links.filter(({ latency }) => latency !== this.#setup.latency);
+      const changed = links.filter(({ from, to, latency }) => latency !== baseDelay(this.#setup, from, to).latency);
       const disk = nodeOf(nodes, nodeIn(frame))?.faults.flushLatency ?? this.#setup.flushLatency;
       return `${disk} ${changed.map(({ from, to, latency }) => [from, to, latency])}`;
     };
-    if (speedsIn(previous) !== speedsIn(frame)) this.#speedChanges.push({ frame: frame.number });
+    // With sites, the latency also depends on where the leader is, and on which nodes it can reach.
+    const mayMoveMajority =
+      this.#setup.sites !== undefined && frame.event.type === 'command' && !CLIENT_COMMANDS.includes(frame.event.command.type);
+    if (mayMoveMajority || speedsIn(previous) !== speedsIn(frame)) this.#speedChanges.push({ frame: frame.number });
   }
 
   /** Returns the last step up to `to` at which the user has changed the speed of a disk or a link; 0 if there is none. */

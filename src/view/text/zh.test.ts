@@ -36,6 +36,7 @@ const WORDS = ['甲', '乙'] as const;
 /** Two things that a text can be given, by what English calls it; everything else is given numbers. */
 const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   places: [[[1, 2]], [[3, 4]]],
+  site: WORDS,
   because: WORDS,
   both: BOTH,
   can: [[1, 2], [3]],
@@ -128,6 +129,18 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
 
 /** What stands by name in a table of its own text. */
 const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown, unknown]>>>> = {
+  ...Object.fromEntries(
+    [
+      'command.crash',
+      'command.restart',
+      'command.isolate',
+      'situation.crash',
+      'situation.restart',
+      'situation.down',
+      'situation.cutOff',
+    ].map((path) => [`sites.${path}`, { names: [['甲'], ['甲', '乙']] }]),
+  ),
+  'compare.sites': { counts: [[3, 2], []] },
   'situation.write': { names: [['x=1'], ['x=1', 'y=2', 'z=3']] },
   'situation.later': { told: WORDS },
   'situation.compared': { first: WORDS, second: WORDS },

@@ -1,23 +1,37 @@
 /** The settings with which an experiment's clusters start, as one line under its plot. */
 import { type ExperimentFile, writeOptions } from '#scenario';
-import type { ClusterSetup } from '#sim';
+import { type ClusterSetup, roundTripRange, sitesAmong } from '#sim';
 import type { ExperimentWords } from '../text/en.ts';
 
 /** The options that `settingsOf` describes in words. Any other is named as in a file, unless it has its default. */
-const DESCRIBED = /^(?:algorithm|voters|latency|jitter|electionTick|electionSpread|heartbeatTick|flushLatency|flushJitter|loss):/;
+const DESCRIBED =
+  /^(?:algorithm|voters|sites|roundTrips|latency|jitter|electionTick|electionSpread|heartbeatTick|flushLatency|flushJitter|loss):/;
 
 function span(from: number, width = 0): string {
   return `${from / 1_000}${width === 0 ? '' : `–${(from + width) / 1_000}`} ms`;
 }
 
+function placesOf(cluster: ClusterSetup, { setting, nodes }: ExperimentWords): readonly (readonly [option: string, text: string])[] {
+  if (cluster.roundTrips === undefined)
+    return [
+      ['voters', nodes(`${cluster.voters}`)],
+      ['latency', `${setting.latency} ${span(cluster.latency, cluster.jitter)}`],
+    ];
+  const [least, most] = roundTripRange(cluster.roundTrips);
+  return [
+    ['sites', setting.sites(sitesAmong(cluster, cluster.voters).map((site) => site.nodes.length))],
+    ['roundTrips', `${setting.roundTrips} ${span(least, most - least)}`],
+  ];
+}
+
 /** Returns the text of each setting by its option. */
-function settingsOf(cluster: ClusterSetup, { setting, nodes }: ExperimentWords): ReadonlyMap<string, string> {
+function settingsOf(cluster: ClusterSetup, words: ExperimentWords): ReadonlyMap<string, string> {
+  const { setting } = words;
   const { tick, electionTick, electionSpread = electionTick, algorithm } = cluster;
   const others = writeOptions(cluster, false).filter((line) => !DESCRIBED.test(line));
   return new Map([
     ['algorithm', algorithm === undefined ? setting.etcd : setting.paper],
-    ['voters', nodes(`${cluster.voters}`)],
-    ['latency', `${setting.latency} ${span(cluster.latency, cluster.jitter)}`],
+    ...placesOf(cluster, words),
     ['electionTick', `${setting.timeout} ${span(electionTick * tick, electionSpread * tick)}`],
     ['heartbeatTick', `${setting.heartbeat} ${span(cluster.heartbeatTick * tick)}`],
     ['flushLatency', `${setting.sync} ${algorithm === undefined ? span(cluster.flushLatency, cluster.flushJitter) : span(0)}`],

@@ -1,4 +1,5 @@
 /** The built-in experiments. Links and lectures name them by id, so an id is never removed. */
+import { SITE_LAYOUTS, type SiteLayout } from '#scenario';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import { splitVoteProbability } from './formulas.ts';
 
@@ -76,10 +77,12 @@ steps:
   when leader: measure terms = term
   measure elected = time`;
 
-function commitLatency(fault = '', lastVariant = ''): string {
+const SIZE_VARIANTS = SIZES.map((size) => `"${size} nodes": voters ${size}`);
+
+function commitLatency(variants: readonly string[], fault = ''): string {
   return `runs: 500
 compare:
-  ${SIZES.map((size) => `"${size} nodes": voters ${size}`).join('\n  ')}${lastVariant}
+  ${variants.join('\n  ')}
 steps:
   when agreed: wait${fault}
   after 0ms to $heartbeat: wait
@@ -93,9 +96,21 @@ steps:
 
 const HEALTHY = EXPERIMENT_WORDS.en.experiments.healthyNodes(3);
 const SLOW_FOLLOWER = commitLatency(
+  [...SIZE_VARIANTS, `"${HEALTHY}": voters 3`],
   `\n  only ${SIZES.map((size) => `"${size} nodes"`).join(', ')}: link leader <-> follower latency 50ms`,
-  `\n  "${HEALTHY}": voters 3`,
 );
+
+const { layouts: LAYOUTS } = EXPERIMENT_WORDS.en.experiments;
+const LAYOUT_LABELS = Object.fromEntries(Object.entries(LAYOUTS).map(([layout, label]) => [label, ZH.layouts[layout as SiteLayout]]));
+const LAYOUT_LATENCY = `cluster:
+  # Ten times the longest round trip.
+  electionTick: 2200
+  heartbeatTick: 220
+${commitLatency(
+  Object.entries(SITE_LAYOUTS).map(
+    ([layout, { sites, roundTrips }]) => `"${LAYOUTS[layout as SiteLayout]}": sites ${sites}; roundTrips ${roundTrips}`,
+  ),
+)}`;
 
 const FAILURES = [0, 1, 2].map(EXPERIMENT_WORDS.en.experiments.failedNodes);
 const WAN_ELECTIONS = `cluster:
@@ -179,8 +194,9 @@ export const BUILT_IN: readonly BuiltIn[] = [
     subject: 'election',
     published: [430, 470, 630].map((value, count) => ({ variant: FAILURES[count] ?? '', statistic: 'mean', value })),
   },
-  { ...builtIn('commit-latency', commitLatency(), SIZE_LABELS), subject: 'write' },
+  { ...builtIn('commit-latency', commitLatency(SIZE_VARIANTS), SIZE_LABELS), subject: 'write' },
   { ...builtIn('slow-follower', SLOW_FOLLOWER, { ...SIZE_LABELS, [HEALTHY]: ZH.healthyNodes(3) }), hasSlowFollower: true },
+  { ...builtIn('site-layouts', LAYOUT_LATENCY, LAYOUT_LABELS), subject: 'write', isLogarithmic: true },
   { ...builtIn('pre-vote', PRE_VOTE, { 'PreVote off': `PreVote ${ZH.off}`, 'PreVote on': `PreVote ${ZH.on}` }), subject: 'rejoin' },
 ];
 

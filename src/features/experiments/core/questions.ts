@@ -1,6 +1,6 @@
 /** Writes and edits the text of an experiment, for users who choose from menus. */
-import { EXPERIMENT_LIMITS, readExperiment, tidyLine, writeOptions } from '#scenario';
-import { type ClusterSetup, type CommandType, hasSteadyClient } from '#sim';
+import { EXPERIMENT_LIMITS, readExperiment, tidyLine, withAllRoundTrips, writeOptions } from '#scenario';
+import { type ClusterSetup, type CommandType, hasSteadyClient, roundTripRange } from '#sim';
 import type { ExperimentWords } from '../text/en.ts';
 import { BUILT_IN } from './built-in.ts';
 import type { Unit } from './value-list.ts';
@@ -90,6 +90,7 @@ export const COMPARABLE = {
   heartbeatTick: '10, 50, 100',
   voters: '3, 5, 7, 9',
   latency: '1, 10, 30',
+  roundTrips: '2, 10, 30',
   loss: '0, 5, 20',
   flushLatency: '1, 10, 30',
   preVote: '',
@@ -98,11 +99,12 @@ export const COMPARABLE = {
 } as const;
 export type Comparable = keyof typeof COMPARABLE;
 
-export function comparableIn({ algorithm, given, etcd, regions }: ClusterSetup): readonly Comparable[] {
+export function comparableIn({ algorithm, given, etcd, regions, sites }: ClusterSetup): readonly Comparable[] {
   const lacking = [
     ...(algorithm === undefined ? [] : ['flushLatency', 'preVote', 'checkQuorum']),
     ...(given !== undefined || regions.length > 0 ? ['voters', 'algorithm'] : []),
     ...(etcd ? ['algorithm'] : []),
+    ...(sites === undefined ? ['roundTrips'] : ['voters', 'latency']),
   ];
   return (Object.keys(COMPARABLE) as Comparable[]).filter((option) => !lacking.includes(option));
 }
@@ -113,6 +115,7 @@ export function unitOf(option: Comparable): Unit {
 
 /** Returns the value of a numeric option in the unit of the menu. */
 export function valueIn(cluster: ClusterSetup, option: Comparable): number {
+  if (option === 'roundTrips') return cluster.roundTrips === undefined ? 0 : roundTripRange(cluster.roundTrips)[1] / 1_000;
   const value = Number(cluster[option] ?? cluster.electionTick);
   if (option === 'voters' || option === 'loss') return option === 'loss' ? value / 10 : value;
   return (option === 'latency' || option === 'flushLatency' ? value : value * cluster.tick) / 1_000;
@@ -146,6 +149,8 @@ function variantLine(option: Comparable, value: number, cluster: ClusterSetup, w
       return `"${value} ms": heartbeatTick ${ticks}`;
     case 'voters':
       return `"${words.nodes(`${value}`)}": voters ${value}`;
+    case 'roundTrips':
+      return `"${value} ms": roundTrips ${withAllRoundTrips(cluster, value * 1_000)}`;
     case 'loss':
       return `"${value}%": loss ${Math.round(value * 1_000) / 100}`;
     default:

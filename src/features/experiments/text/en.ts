@@ -32,6 +32,7 @@ export const EXPERIMENTS_EN = {
   failedNodes: (count: number) => `${count} failed ${count === 1 ? 'node' : 'nodes'}`,
   healthyNodes: (count: number) => `${count} healthy nodes`,
   oneIsSlow: (nodes: string): string => `one slow follower among ${nodes}`,
+  layouts: { zones: '3 zones of a city', two: '2 data centres', three: '3 data centres', continents: '3 continents' },
   cards: {
     'figure-16-top': { title: 'Random timeouts', text: 'How much randomness prevents split votes? (Figure\u00a016)' },
     'figure-16-bottom': { title: 'Shorter timeouts', text: 'How quickly can a leader be replaced? (Figure\u00a016)' },
@@ -39,6 +40,7 @@ export const EXPERIMENTS_EN = {
     'wan-elections': { title: 'Elections in a WAN', text: 'How much do failed nodes delay an election?' },
     'commit-latency': { title: 'Cluster size', text: 'Do nine nodes commit more slowly than three?' },
     'slow-follower': { title: 'One slow follower', text: 'Does a commit wait for the slowest node?' },
+    'site-layouts': { title: 'Data centres', text: 'What does it cost to spread a cluster over several sites?' },
     'pre-vote': { title: 'PreVote', text: 'Does a returning node disturb the leader?' },
   },
   builtIn: {
@@ -71,6 +73,11 @@ export const EXPERIMENTS_EN = {
       title: 'Commit latency with one slow follower',
       description:
         'A round trip to one follower takes over 100 ms, but no commit waits for it, because the other nodes are a majority. Three nodes vary the most: their leader now depends on a single follower. The healthy cluster has no slow follower.',
+    },
+    'site-layouts': {
+      title: 'Commit latency across data centres',
+      description:
+        'A commit takes the round trip from the leader to the nearest majority, so a curve has a step for each cost of a leader’s site. Two data centres are fast while the larger one leads, but they cannot survive its loss. The other layouts survive the loss of any site.',
     },
     'pre-vote': {
       title: 'A node returns, with and without PreVote',
@@ -111,6 +118,8 @@ export const EXPERIMENTS_EN = {
     etcd: 'etcd’s core',
     paper: 'the paper’s algorithm',
     latency: 'one-way latency',
+    sites: (counts: readonly number[]): string => `${counts.join(' + ')} nodes in ${counts.length} sites`,
+    roundTrips: 'round trips between sites',
     timeout: 'timeout',
     heartbeat: 'heartbeat',
     sync: 'disk sync',
@@ -141,6 +150,8 @@ export const EXPERIMENTS_EN = {
     heartbeatTick: 'Heartbeat interval',
     voters: 'Cluster size',
     latency: 'Network latency',
+    sites: 'Sites',
+    roundTrips: 'Round trip between sites',
     loss: 'Message loss',
     flushLatency: 'Disk sync time',
     preVote: 'PreVote',

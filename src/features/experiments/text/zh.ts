@@ -21,6 +21,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   failedNodes: (count) => `${count} 个故障节点`,
   healthyNodes: (count) => `${count} 个正常节点`,
   oneIsSlow: (nodes) => `${nodes}中有一个慢跟随者`,
+  layouts: { zones: '同城 3 个可用区', two: '2 个数据中心', three: '3 个数据中心', continents: '3 个大洲' },
   cards: {
     'figure-16-top': { title: '随机的超时', text: '需要多少随机性才能避免选票瓜分？（图 16）' },
     'figure-16-bottom': { title: '更短的超时', text: '领导者最快多久能被替换？（图 16）' },
@@ -28,6 +29,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
     'wan-elections': { title: '广域网中的选举', text: '故障节点会让选举推迟多久？' },
     'commit-latency': { title: '集群规模', text: '九个节点的提交比三个节点慢吗？' },
     'slow-follower': { title: '一个缓慢的跟随者', text: '提交需要等待最慢的节点吗？' },
+    'site-layouts': { title: '数据中心', text: '把集群分布到多个站点要付出什么代价？' },
     'pre-vote': { title: '预投票（PreVote）', text: '重新加入的节点会干扰领导者吗？' },
   },
   builtIn: {
@@ -61,6 +63,11 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
       description:
         '到一个跟随者的往返时间超过 100 ms，但提交不必等它，因为其余节点已构成多数派。三个节点时波动最大：领导者只能依靠一个跟随者。正常的集群没有慢跟随者。',
     },
+    'site-layouts': {
+      title: '跨数据中心的提交延迟',
+      description:
+        '一次提交需要领导者到最近多数派的一次往返，因此领导者所在站点的每一种开销都在曲线上形成一级台阶。两个数据中心在较大的一方领导时很快，却无法承受它的失效。其他布局都能承受任意一个站点失效。',
+    },
     'pre-vote': {
       title: '节点重新加入：有无 PreVote',
       description:
@@ -88,6 +95,8 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
     etcd: 'etcd 的核心',
     paper: '论文的算法',
     latency: '单向延迟',
+    sites: (counts) => `${counts.length} 个站点的 ${counts.join(' + ')} 个节点`,
+    roundTrips: '站点间往返',
     timeout: '超时',
     heartbeat: '心跳',
     sync: '磁盘同步',
@@ -117,6 +126,8 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
     heartbeatTick: '心跳间隔',
     voters: '集群规模',
     latency: '网络延迟',
+    sites: '站点',
+    roundTrips: '站点间往返时间',
     loss: '消息丢失',
     flushLatency: '磁盘同步耗时',
     preVote: 'PreVote',

@@ -28,7 +28,7 @@ export function mistakesInText(file: ScenarioFile): readonly Expectation[] {
     if (moment.type === 'at') earliest = moment.time;
     if (moment.type === 'after' || moment.type === 'past') earliest += moment.micros;
     if (action.type === 'wait') earliest += action.micros ?? 0;
-    const mistake = action.type === 'command' ? commandMistake(step, action.build, names) : expectationMistake(step, earliest);
+    const mistake = 'build' in action ? commandMistake(step, action.build, names) : expectationMistake(step, earliest);
     return mistake === undefined ? [] : [{ ...mistake, frame: 0, time: 0 }];
   });
   return [...headerMistakes(file), ...ofSteps].sort((a, b) => a.line - b.line);

@@ -18,9 +18,6 @@ import type { Happening } from './moment.ts';
 import { type Pace, paceOf } from './pace.ts';
 import { RoutineWrites } from './routine-writes.ts';
 
-/** A disk write counts as slow if it takes longer than this, and longer than half the flight of a message. */
-const SLOW_WRITE: VirtualTime = 5_000;
-
 /** The commands of manual mode whose result is the next event. */
 const CHOOSING_COMMANDS: ReadonlySet<CommandType> = new Set(['deliver', 'release', 'deliver-all', 'timeout'] as const);
 
@@ -144,7 +141,7 @@ export class KeyEvents {
   #startsShortWait({ event, time }: Frame, node: NodeView): boolean {
     if ((event.type !== 'deliver' && event.type !== 'timer') || node.state === 'StateLeader' || !hasUnsavedState(node)) return false;
     const wait = Math.max(node.flushDue - time, node.faults.flushLatency);
-    return node.flushDue > 0 && !node.faults.failNextFlush && wait <= Math.max(SLOW_WRITE, this.#pace.flight / 2);
+    return node.flushDue > 0 && !node.faults.failNextFlush && wait <= this.#pace.slowWrite;
   }
 
   #startsIdleRound(frame: Frame): boolean {

@@ -25,6 +25,8 @@ test.each([
   [`${STEPS}expect safe f`, 'for', 'crash'],
   ['may: ', 'partition', 'isolate'],
   [`${STEPS}view `, 'logs', 'leader'],
+  [`cluster:\n  sites: East 1 2 | West 3\n${STEPS}when leader: crash `, 'site', 'East'],
+  [`cluster:\n  sites: East 1 2 | West 3\n${STEPS}isolate site W`, 'West', 'leader'],
 ])('%j is completed with %s, but not with %s', (before, offered, other) => {
   expect([offered, other].map((word) => labelsAt(before).includes(word))).toEqual([true, false]);
 });

@@ -7,10 +7,11 @@ import { actionContext } from '../../actions/context.ts';
 import { STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
+import { giveCommand } from '../../state/allowed-commands.ts';
 import { useLesson } from '../../state/open-lesson.ts';
 import { doAct } from './acts.ts';
 
-export function InvitationButtons({ idea: { act, offersCourse } }: { readonly idea: Invitation }): ReactNode {
+export function InvitationButtons({ idea: { act, offersCourse, atSite } }: { readonly idea: Invitation }): ReactNode {
   const session = useSession();
   const text = useText();
   const frame = useFrame();
@@ -20,8 +21,14 @@ export function InvitationButtons({ idea: { act, offersCourse } }: { readonly id
   return (
     <>
       {act !== undefined && (
-        <Button kind="strong" data-moves-run="play" disabled={whyNot !== undefined} title={whyNot} onClick={() => doAct(session, act)}>
-          {actText(text, act, frame)}
+        <Button
+          kind="strong"
+          data-moves-run="play"
+          disabled={whyNot !== undefined}
+          title={whyNot}
+          onClick={() => (atSite ? void giveCommand(session, ...atSite.commands) : doAct(session, act))}
+        >
+          {atSite?.label ?? actText(text, act, frame)}
         </Button>
       )}
       {offersCourse && !isInLesson && (

@@ -43,9 +43,11 @@ export interface StateFacts {
   'votes-received': { node: NodeId; votes: readonly Half[] };
   'cannot-win': { node: NodeId };
   'logs-ahead': { node: NodeId; last: EntryId; ahead: readonly NodeId[]; unreached: readonly NodeId[] };
-  running: { running: readonly Half[] };
+  /** `downSites` is present if the nodes that do not run are exactly those of these sites, and have crashed. */
+  running: { running: readonly Half[]; downSites?: readonly string[] | undefined };
   /** `sides` is empty if faulty links, and no partition, keep the voters apart. */
-  divided: { sides: readonly (readonly NodeId[])[]; voters: readonly Half[] };
+  /** `sideSites` names the sites of each side, and is present if every side consists of whole sites. */
+  divided: { sides: readonly (readonly NodeId[])[]; voters: readonly Half[]; sideSites?: readonly (readonly string[])[] | undefined };
 
   // The leader.
   healthy: { node: NodeId; hasSteadyWrites: boolean };

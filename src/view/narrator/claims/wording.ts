@@ -1,6 +1,6 @@
 /** The words that a language must supply for the claims. */
 import type { ClientOp } from '#node';
-import type { Entry, MessageType } from '#raft';
+import type { Entry, MessageType, NodeId } from '#raft';
 import type { PropertyName } from '#sim';
 import type { MachineState } from '../../faults/node-faults.ts';
 import type { Way } from '../../summary/facts.ts';
@@ -18,6 +18,8 @@ export interface Names {
   property(property: PropertyName): string;
   fault(state: MachineState): string;
   links(ways: readonly Way[]): readonly string[];
+  /** Returns undefined in a cluster without sites. */
+  site(node: NodeId): string | undefined;
   clause(claim: Claim): string;
 }
 

@@ -1,6 +1,17 @@
 /** Describes a set-up in sentences. It reads no frame after the commands, so it cannot give the result away. */
 import type { EntryId } from '#raft';
-import { type Command, type Frame, type FrameNumber, lastIdOf, leaderOf, nodeOf, regionFrame } from '#sim';
+import {
+  type Command,
+  type Frame,
+  type FrameNumber,
+  lastIdOf,
+  leaderOf,
+  nodeOf,
+  regionFrame,
+  type SiteSetup,
+  sitesAmong,
+  wholeSites,
+} from '#sim';
 import { commandName, onOneLine } from '../../log/cell-text.ts';
 import { sidesOf } from '../../network/partition.ts';
 import { shapeText } from '../../network/shape.ts';
@@ -10,6 +21,7 @@ import { isPlainWrite } from '../../step/entry-names.ts';
 import type { NarratedRun } from '../../step/run.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { GivenCommand } from '../range/command-scenes.ts';
+import { siteActionOf } from './site-action.ts';
 
 type Group = [GivenCommand, ...GivenCommand[]];
 
@@ -29,12 +41,14 @@ export function afterBoots(run: NarratedRun, step: FrameNumber): FrameNumber {
 }
 
 /** Says who can reach whom, whichever commands have brought that about. Returns undefined if no link is closed. */
-function networkSentence(frame: Frame, text: Catalogue): string | undefined {
+function networkSentence(frame: Frame, setup: SiteSetup, text: Catalogue): string | undefined {
   const shape = shapeText(text, frame);
   if (shape !== undefined) return text.summary.headline.sentence([shape]);
   const sides = sidesOf(frame.nodes.length, frame.links).toSorted((a, b) => a.length - b.length);
   if (sides.length < 2) return undefined;
-  return sides.length > 2 ? text.situation.sides(sides.length) : text.situation.cutOff(sides[0] ?? []);
+  if (sides.length > 2) return text.situation.sides(sides.length);
+  const names = wholeSites(sitesAmong(setup, frame.nodes.length), sides[0] ?? []);
+  return names ? text.sites.situation.cutOff(names) : text.situation.cutOff(sides[0] ?? []);
 }
 
 /** Tells commands in the present tense. Consecutive commands that shape the network are told by their result. */
@@ -65,7 +79,10 @@ function groupKey(given: GivenCommand): string {
 function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string {
   const { situation: words } = text;
   const [{ command, frame }] = group;
-  if (shapesNetwork(group[0])) return networkSentence(run.frame(afterBoots(run, group.at(-1)?.frame ?? frame)), text) ?? words.healed;
+  const action = siteActionOf(run, group);
+  if (action !== undefined) return text.sites.situation[action.verb === 'isolate' ? 'cutOff' : action.verb](action.names);
+  if (shapesNetwork(group[0]))
+    return networkSentence(run.frame(afterBoots(run, group.at(-1)?.frame ?? frame)), run.setup(), text) ?? words.healed;
   const [after, before] = [frame, frame - 1].map((step) => regionFrame(run.frame(step), command.region ?? 1)) as [Frame, Frame];
   const ids = [...new Set(group.flatMap((each) => ('node' in each.command ? each.command.node : [])))].sort((a, b) => a - b);
   const isLeader = ids.length === 1 && nodeOf(before.nodes, ids[0] ?? 0)?.state === 'StateLeader';
@@ -111,13 +128,15 @@ export function stateSentences(
   const isLed = leader?.health === 'up';
   const named = commands.flatMap(({ command }) => (command.type === 'crash' || command.type === 'restart' ? command.node : []));
   const down = frame.nodes.filter(({ id, health, incarnation }) => health === 'down' && incarnation > 0 && !named.includes(id));
+  const downIds = down.map(({ id }) => id);
+  const downSites = wholeSites(sitesAmong(run.setup(), frame.nodes.length), downIds);
   const best = frame.nodes.filter(({ log }) => frame.nodes.every((other) => !isAhead(lastIdOf(other.log), lastIdOf(log))));
   const namesLogs = !isLed && run.setup().given !== undefined && best.length < frame.nodes.length;
   return [
     isLed ? words.leads(leader.id, leader.term) : undefined,
     namesLogs ? words.bestLogs(best.map(({ id }) => id)) : undefined,
-    down.length > 0 ? words.down(down.map(({ id }) => id)) : undefined,
-    commands.some(shapesNetwork) ? undefined : networkSentence(frame, text),
+    downSites ? text.sites.situation.down(downSites) : downIds.length > 0 ? words.down(downIds) : undefined,
+    commands.some(shapesNetwork) ? undefined : networkSentence(frame, run.setup(), text),
   ].filter((sentence) => sentence !== undefined);
 }
 

@@ -218,9 +218,9 @@ function faultLines({ summary: { faults } }: Range): readonly Line[] {
 
 /** Says why no leader can be elected, commit or last, or else what holds now, and what would change it. */
 function nowLines(range: Range, headline: readonly Claim[], omitsLiveness: boolean): readonly Line[] {
-  const { run, state, frame, to } = range;
+  const { run, state, to } = range;
   const line = { subject: 'now', step: to, rank: 'now' } as const;
-  const own = state && stateClaims(state, frame);
+  const own = state && stateClaims(state, range);
   const impasse = omitsLiveness ? undefined : impasseIn(range, state === undefined);
   if (impasse !== undefined) {
     // The votes of a single election add nothing to the reason why none can succeed.

@@ -37,11 +37,10 @@ export function outcomeFindings(range: Range, options: LineOptions): Findings {
 function presentState(range: Range): Claim {
   const {
     state,
-    frame,
     leaders: [leader],
   } = range;
   const withoutState: Claim = leader === undefined ? statement('no-running-leader') : { type: 'is-leader', node: leader };
-  return covering(coverOfState(range), state === undefined ? withoutState : stateClaims(state, frame).headline);
+  return covering(coverOfState(range), state === undefined ? withoutState : stateClaims(state, range).headline);
 }
 
 function history(scope: Scope): readonly Claim[] {

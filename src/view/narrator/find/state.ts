@@ -1,6 +1,7 @@
 /** Finds what holds in a run that has settled: its facts first, then the rule behind them, and then the remedy. */
 import { decodeRequest } from '#node';
 import type { Index, NodeId } from '#raft';
+import type { SiteSetup } from '#sim';
 import { decides, entryAt, type Frame, hasMajority, isRunning, lastIdOf, lastIndexOf, type NodeView, nodeOf } from '#sim';
 import { sidesOf } from '../../network/partition.ts';
 import { configurationOf, isVoter } from '../../network/reach.ts';
@@ -9,6 +10,7 @@ import type { NamedEntry, Rule, Statement } from '../claims/state.ts';
 import { type ElectionFinding, type Evidence, hasFlowingWrites, type LeaderFinding, type SettledState } from '../range/outcome.ts';
 import { firstStall, snapshotStall } from './causes/stall.ts';
 import { isServing, type Range } from './range.ts';
+import { divided, downSitesIn } from './sites.ts';
 
 interface StateClaims {
   readonly headline: Claim;
@@ -33,11 +35,11 @@ export function coverOfState(range: Range): readonly ('service' | `term ${number
   return [...(tellsOutage ? (['service'] as const) : []), ...(term === undefined ? [] : ([`term ${term}`] as const))];
 }
 
-export function stateClaims(state: SettledState, frame: Frame): StateClaims {
-  return 'leader' in state ? leaderClaims(state, frame) : electionClaims(state, frame);
+export function stateClaims(state: SettledState, { run, frame }: Pick<Range, 'run' | 'frame'>): StateClaims {
+  return 'leader' in state ? leaderClaims(state, frame) : electionClaims(state, frame, run.setup());
 }
 
-function electionClaims(state: ElectionFinding & Evidence, frame: Frame): StateClaims {
+function electionClaims(state: ElectionFinding & Evidence, frame: Frame, setup: SiteSetup): StateClaims {
   switch (state.type) {
     case 'split-vote': {
       const { term, isSplit, nodes, votes, needed } = state;
@@ -55,10 +57,12 @@ function electionClaims(state: ElectionFinding & Evidence, frame: Frame): StateC
       const facts = found({ type: 'logs-ahead', node: candidate.id, last: lastIdOf(candidate.log), ahead, unreached });
       return { headline: { type: 'cannot-win', node: candidate.id }, facts, rule: rule('better-log') };
     }
-    case 'majority-down':
-      return { headline: statement(state.type), facts: [{ type: 'running', running: state.running }], rule: statement('no-election') };
+    case 'majority-down': {
+      const facts = found({ type: 'running', running: state.running, downSites: downSitesIn(frame, setup) });
+      return { headline: statement(state.type), facts, rule: statement('no-election') };
+    }
     case 'majority-cut': {
-      const facts = found({ type: 'divided', sides: dividedVoters(frame), voters: state.running });
+      const facts = found(divided(frame, setup, dividedVoters(frame), state.running));
       return { headline: statement(state.type), facts, rule: statement('no-election') };
     }
     case 'no-leader':

@@ -204,7 +204,10 @@ const VARIANTS = {
   ]),
   'votes-received': [{ votes: [HALF] }],
   'logs-ahead': each('unreached', [[], [5]]),
-  divided: [[], [[1, 2], [3]]].map((sides) => ({ sides, voters: [HALF] })),
+  divided: [{ sides: [] }, { sides: [[1, 2], [3]] }, { sides: [[1, 2], [3]], sideSites: [['East'], ['West']] }].map((facts) => ({
+    ...facts,
+    voters: [HALF],
+  })),
   healthy: both('hasSteadyWrites'),
   'entry-uncommitted': each('write', [undefined, ENTRY]),
   lag: ['down', 'paused', 'cut', 'unsent', 'unknown'].map((cause) => ({
@@ -244,6 +247,13 @@ const VARIANTS = {
     { count: 1, shares: [share('no-majority', 1_200_000)], isOver: false },
     { count: 2, shares: [share('stall', 800_000), share('transfer', 380_000), share('election', 20_000)], isOver: true },
   ],
+  'site-commit': [
+    { time: 3_400, site: { name: 'East' } },
+    { time: 22_000, site: { name: 'Central', roundTrip: 20_000 } },
+    { time: 95_000, site: { name: 'Central', roundTrip: 20_000 }, forwardedFrom: { name: 'West', roundTrip: 70_000 } },
+    { time: 44_000, site: { name: 'Central', roundTrip: 20_000 }, forwardedFrom: { name: 'Central', roundTrip: 20_000 } },
+  ],
+  running: each('downSites', [undefined, ['East'], ['East', 'West']]),
   'slow-voters': [{ areNeeded: false }, { areNeeded: true }, { areNeeded: true, nodes: [2] }, { areNeeded: true, nodes: [2, 3, 4] }],
   'first-attempt': both('wasRetried'),
   'not-requested': both('isRepeat'),

@@ -1,12 +1,15 @@
 /** Ties the words to the claims, which the oracles check against frames. After rewording, run this file with `-u` and read the diff. */
+
 import { expect, test } from 'vitest';
+import { NEW_CLUSTER } from '#sim';
 import { EN } from '../../text/en.ts';
 import { ZH } from '../../text/zh.ts';
 import { SAMPLE_CLAIMS } from './samples.testkit.ts';
 import { Words } from './words.ts';
 
-const linesIn = (text) => SAMPLE_CLAIMS.map((claim) => `${claim.type}: ${new Words(undefined, text).plain([claim])}`);
-const sentencesIn = (text) => SAMPLE_CLAIMS.map((claim) => new Words(undefined, text).plain([claim]));
+const RUN = { setup: () => NEW_CLUSTER };
+const linesIn = (text) => SAMPLE_CLAIMS.map((claim) => `${claim.type}: ${new Words(RUN, text).plain([claim])}`);
+const sentencesIn = (text) => SAMPLE_CLAIMS.map((claim) => new Words(RUN, text).plain([claim]));
 
 test.each([EN, ZH])('every type of claim has its stored words in $language', async (text) => {
   expect(linesIn(text).filter((line) => /undefined|NaN|\[object|null/.test(line))).toEqual([]);

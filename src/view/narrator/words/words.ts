@@ -1,4 +1,5 @@
 /** Puts claims into words. This folder is the only part of the narrator's path from frames to words that sees a catalogue. */
+import { siteOf } from '#sim';
 import { lettersOf } from '../../drawing/index.ts';
 import { onOneLine, writeName } from '../../log/cell-text.ts';
 import { linkName } from '../../step/command-label.ts';
@@ -35,6 +36,7 @@ export class Words implements Ruler {
       property: (property) => text.screen.property[property],
       fault: (state) => text.trouble.word[state],
       links: linksOf,
+      site: (node) => siteOf(run.setup(), node)?.name,
       clause: (claim) => this.#clause(claim),
     };
   }

@@ -17,12 +17,8 @@ export interface Context {
   readonly to: FrameNumber;
 }
 
-/** Microseconds. As for key events, a disk is slow if a write takes longer than this and than half the flight of a message. */
-const SLOW_WRITE = 5_000;
-
 export function hasSlowDisk({ run }: Context, node: NodeView | undefined): boolean {
-  const latency = node?.faults.flushLatency ?? 0;
-  return latency > SLOW_WRITE && latency > paceOf(run.setup()).flight / 2;
+  return (node?.faults.flushLatency ?? 0) > paceOf(run.setup()).slowWrite;
 }
 
 export function hides({ options }: Context, concept: 'terms' | 'votes' | 'commits' | 'logs'): boolean {

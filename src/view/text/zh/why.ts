@@ -3,7 +3,7 @@
 import type { ProgressState } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { WHY_EN } from '../en/why.ts';
-import { TIME_PARTS_ZH } from './time-parts.ts';
+import { TIME_PARTS_ZH } from './free-play/time-parts.ts';
 import { counts, entries, entry, list, logEnd, ms, nodes } from './words.ts';
 
 type Not = Words<typeof WHY_EN>['not'];

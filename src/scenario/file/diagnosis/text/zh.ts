@@ -90,6 +90,8 @@ export const DIAGNOSIS_ZH: DiagnosisWords = {
     count === 0
       ? '此次运行没有可去掉的命令，因此无法比较。请添加一条命令，或删除这一行。'
       : `此次运行只有 ${count} 条命令，因此无法比较。要去掉最后一条命令，请写“versus: without ${count}”。`,
+  regroupedSite: (name) => `这些步骤使站点 ${name} 失效，但它在第二次运行中包含的节点不同。要比较不同的布局，请使用带“compare”的实验。`,
+  longerTimeout: (roundTrip, advice) => `最长的往返时间是 ${roundTrip}，etcd 建议把超时设为它的十倍。请写“${advice}”。`,
   tooManyToCompare: '这些步骤添加的节点超出了比较所能显示的数量，因此无法比较。请少添加一些节点，或删除这一行。',
 
   target: (id) => `这条命令发给了节点 ${id}。`,

@@ -63,6 +63,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
       run('paper-figure-1', '01-why-replicate'),
       section('majorities'),
       run('unit-majority', '01-why-replicate'),
+      section('sites'),
       proofStep('overlap', 'proof-overlap'),
       challenge('20-two-nodes-down'),
     ],

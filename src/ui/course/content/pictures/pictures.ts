@@ -108,6 +108,7 @@ export const COURSE_PICTURES: Pictures = {
   silence: still('silence', 'silent', withoutTerms({ hide: ['logs', 'values', 'commits', 'timers', 'majorities', 'roles'], height: 280 })),
   'state-machines': still('paper-figure-1', 'The same log, the same state', figure(300)),
   majority: still('majorities', 'stored', roomy(withoutTerms(logs(5)))),
+  sites: still('sites', 'lost', withoutTerms({ hide: ['logs', 'values', 'commits', 'timers', 'majorities', 'roles'], height: 320 })),
   roles: still('paper-figure-4', 'A candidate wins', figure(280)),
   terms: still('paper-figure-5', 'A node can miss a whole term', figure(240)),
   replication: { ...still('majorities', 'stored', roomy(logs(5, { entry: 2 }, 'progress'))), answers: 'commit-majority' },

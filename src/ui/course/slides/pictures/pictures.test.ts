@@ -56,6 +56,7 @@ const CLAIMS = {
   'state-machines': [every([1, 2, 3], 'nodes[N].applied == 3')],
   majority: ['commit == 2', every([1, 2, 3], 'nodes[N].last == 2'), every([4, 5], 'nodes[N].last == 1')],
   overlap: [every([1, 2], 'not nodes[N].up'), 'count("down") == 2 and nodes[3].last == 2'],
+  sites: [every([3, 4], 'not nodes[N].up'), 'count("down") == 2 and leaders == 0'],
   roles: ['leader == 1'],
   terms: ['leader == 3 and nodes[1].term == 3'],
   heartbeats: ['leader == 1 and term == 1'],

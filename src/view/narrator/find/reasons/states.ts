@@ -6,6 +6,7 @@ import type { CatchUp } from '../../../summary/facts.ts';
 import { type Candidate, found } from '../../claims/claim.ts';
 import type { SceneScope } from '../news.ts';
 import { isSound } from '../range.ts';
+import { divided } from '../sites.ts';
 import { outrunFollower } from '../snapshots.ts';
 import { dividedVoters, rule, stateClaims } from '../state.ts';
 import { interruption, type Reason, twoSentences } from './choices.ts';
@@ -22,12 +23,12 @@ export function catchUpReason(scope: SceneScope, catchUp: CatchUp): Reason {
 }
 
 export function stateReason(scope: SceneScope): Reason {
-  const { run, state, frame } = scope;
+  const { run, state } = scope;
   if (state === undefined) return interruption(scope);
   if (state.type === 'leader-alone') return countOfVoters(scope, state.leader);
   const replaced = state.type === 'stale-leader' ? replacedLeader(scope, state.leader) : undefined;
   if (replaced !== undefined) return twoSentences(division(scope) ?? replaced, [division(scope) && replaced]);
-  const own = stateClaims(state, frame);
+  const own = stateClaims(state, scope);
   // That a healthy leader stays would be wrong advice in a scene that further commands follow.
   const statesRule = followsRaft(run.setup()) && state.type !== 'healthy' && state.type !== 'log-cannot-win';
   const [first, ...others] = found(...own.facts, statesRule && own.rule);
@@ -40,13 +41,13 @@ function isBehind({ summary }: SceneScope, id: NodeId): boolean {
 }
 
 function lagOfReturnedNodes(scope: SceneScope): Candidate {
-  const { state, frame } = scope;
-  return state?.type === 'behind' && state.nodes.some((id) => isBehind(scope, id)) ? stateClaims(state, frame).facts[0] : undefined;
+  const { state } = scope;
+  return state?.type === 'behind' && state.nodes.some((id) => isBehind(scope, id)) ? stateClaims(state, scope).facts[0] : undefined;
 }
 
 /** Returns undefined unless a partition leaves no side with a majority of running voters. */
-function division({ frame }: SceneScope): Candidate {
+function division({ run, frame }: SceneScope): Candidate {
   const sides = dividedVoters(frame);
   const voters = halvesOf(configurationOf(frame), () => true);
-  return sides.length === 0 ? undefined : { type: 'divided', sides, voters };
+  return sides.length === 0 ? undefined : divided(frame, run.setup(), sides, voters);
 }

@@ -15,4 +15,4 @@ export const oneOf = (ids: readonly NodeId[]): string =>
   ids.length > MOST_CHOICES ? `one of ${some(ids)}` : ids.map((id) => ref.node(id)).join(' or ');
 export { duration } from '../../duration.ts';
 /** A user's key keeps its case. */
-export const opening = (clause: string): string => clause.replace(/^(?:the|nodes?|entry|one) /, withCapital);
+export const opening = (clause: string): string => clause.replace(/^(?:the|nodes?|sites?|entry|one) /, withCapital);

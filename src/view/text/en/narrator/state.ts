@@ -10,6 +10,7 @@ import { MOST_NAMED_LINKS } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
 import { capitalized, list, verb } from '../free-play/phrases.ts';
+import { sites } from '../free-play/sites.ts';
 import { ref } from '../names.ts';
 import { logEnd, some } from '../reasons.ts';
 import { majority, share } from './majorities.ts';
@@ -113,8 +114,12 @@ export const STATE_EN: Clauses<StateFacts> = {
     const others = `${capitalized(ahead)} ${verb(ahead, 'has a more up-to-date log', 'have more up-to-date logs')}`;
     return `${ref.Node(node)}’s log ${logEnd(last)}. ${others}${unreached.length === 0 ? '' : `, and ${ref.node(node)} cannot reach ${some(unreached)}`}`;
   },
-  running: ({ running }) => `Running: ${share(running)}; ${majority(running)}`,
-  divided: ({ sides, voters }) => {
+  running: ({ running, downSites }) =>
+    `${downSites ? `Without ${sites(downSites)}, the running nodes are` : 'Running:'} ${share(running)}; ${majority(running)}`,
+  divided: ({ sides, voters, sideSites }) => {
+    const [first, ...others] = sideSites?.map(sites) ?? [];
+    if (others.length > 0)
+      return `A partition separates ${first} from ${others.join(' and from ')}, and no side has a majority of running voters`;
     const groups = sides.length > 3 ? `${sides.length} groups` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' and ');
     const cause = sides.length > 1 ? `A partition divides the running voters into ${groups}` : 'Faulty links keep the running voters apart';
     return `${cause}; ${majority(voters)}`;

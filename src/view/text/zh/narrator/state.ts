@@ -8,6 +8,7 @@ import type { FaultKind } from '../../../summary/facts.ts';
 import { MOST_NAMED_LINKS } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
+import { sites } from '../free-play/sites.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 import { logEnd, tight } from '../words.ts';
@@ -108,8 +109,9 @@ export const STATE_ZH: Clauses<StateFacts> = {
     tight(
       `${ref.node(node)} 的日志${logEnd(last)}。${some(ahead)} 的日志更新${unreached.length === 0 ? '' : `，而${ref.node(node)} 无法连通${some(unreached)}`}`,
     ),
-  running: ({ running }) => `${share(running)}在运行；${majority(running)}`,
-  divided: ({ sides, voters }) => {
+  running: ({ running, downSites }) => `${downSites ? `失去${sites(downSites)} 之后，` : ''}${share(running)}在运行；${majority(running)}`,
+  divided: ({ sides, voters, sideSites = [] }) => {
+    if (sideSites.length > 1) return `网络分区把${sideSites.map(sites).join(' 与')} 隔开，任何一侧运行中的投票成员都不够多数派`;
     const groups = sides.length > 3 ? `${sides.length} 组` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' 与 ');
     const cause = sides.length > 1 ? `网络分区把运行中的投票成员分成了 ${groups}` : '链路故障使运行中的投票成员无法互通';
     return `${cause}；${majority(voters)}`;

@@ -1,7 +1,7 @@
 /** Chinese: what a part of a latency or of an outage was spent on. Each phrase follows a time. */
-import type { Share } from '../../summary/shares.ts';
-import type { TIME_PARTS_EN } from '../en/time-parts.ts';
-import { linkNames } from '../link-names.ts';
+import type { Share } from '../../../summary/shares.ts';
+import type { TIME_PARTS_EN } from '../../en/free-play/time-parts.ts';
+import { linkNames } from '../../link-names.ts';
 
 type Places = Share['places'];
 

@@ -1,7 +1,7 @@
 /** English: what a part of a latency or of an outage was spent on. Each phrase follows a time, as in "80 ms for node 1’s disk". */
-import type { Share } from '../../summary/shares.ts';
-import { linkNames } from '../link-names.ts';
-import { list } from './free-play/phrases.ts';
+import type { Share } from '../../../summary/shares.ts';
+import { linkNames } from '../../link-names.ts';
+import { list } from './phrases.ts';
 
 type Places = Share['places'];
 
