@@ -112,7 +112,7 @@ describe('the outcomes', () => {
     const testSession = await compare(scenarioOf(['when agreed: write-every 50ms', 'after 200ms: crash leader']), 'electionTick 600');
     const outcome = await outcomesOf(testSession);
     expect(Math.abs(testSession.session.now() - testSession.second.now())).toBeLessThanOrEqual(1);
-    expect(outcome.lines.find(({ key }) => key === 'outage').differs).toBe(true);
+    expect(outcome.lines.find(({ key }) => key === 'start').differs).toBe(true);
   });
 
   const broken = PRESETS.filter(({ text }) => /^\s+brokenRules:/m.test(text) && !/^\s+regions:/m.test(text));
