@@ -1,5 +1,6 @@
 /** A demonstration in front of an audience: scenes, a clicker, drawing, the speaker's window, and the way back after a detour. */
 import type { BrowserContext } from 'playwright/test';
+import { decodeLink, presetScenario } from '#scenario';
 import { EN } from '#view/text';
 import { ClusterPage } from './support/cluster-page.ts';
 import { header, presenter, scenarioNamed, transport } from './support/controls.ts';
@@ -209,6 +210,11 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await cluster.open('#leader-crash');
   await letFall(page, 'lecture.raft', LECTURE);
   await expect(scenarioNamed(page, 'A lecture')).toBeVisible();
+  await cluster.show('time');
+  await cluster.button(/^Step 20 The vote/).click();
+  await page.getByLabel('Name', { exact: true }).fill('The vote | Wait for hands');
+  await cluster.button('Bookmark step 20').click();
+  await page.keyboard.press('Home');
   await page.keyboard.press('p');
   await expect(presenter(page).slide).toBeVisible();
   await page.mouse.move(300, 300);
@@ -218,8 +224,9 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await expect(speaker.getByText('The vote', { exact: true })).toBeVisible();
   await presenter(speaker).nextScene.click();
   await shows(page, 20);
-  await expect(speaker.getByText('Ask who wins')).toBeVisible();
-  await expect(page.getByText('Ask who wins')).toHaveCount(0);
+  await expect(speaker.getByText('Wait for hands')).toBeVisible();
+  await expect(page.getByText('Wait for hands')).toHaveCount(0);
+  await expect(transport(page).narration).toContainText('Ask who wins');
   await expect(speaker.getByText('A leader', { exact: true })).toBeVisible();
   await expect(speaker.getByText(/^\d+:\d\d$/)).toHaveCount(2);
   await speaker.keyboard.press('.');
@@ -228,7 +235,8 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await page.keyboard.press('Escape');
   await page.keyboard.press('q');
   const students = await readQr(presenter(page).qrCode);
-  expect(students).toMatch(/step=20&mark=20:The%20vote&mark=60:A%20leader&mark=90:Calm$/);
+  const [first] = decodeLink(new URL(students).hash, presetScenario).value.bookmarks;
+  expect(first).toEqual({ frame: 20, name: 'The vote', note: 'Ask who wins' });
   const usualSize = page.viewportSize();
   await page.setViewportSize({ width: 1024, height: 600 });
   const copyButton = await page.getByRole('button', { name: EN.share.copy }).boundingBox();

@@ -13,6 +13,12 @@ export function bookmarkOf(frame: FrameNumber, text: string): Bookmark {
   return note === '' ? { frame, name } : { frame, name, note };
 }
 
+/** Reads the bookmark field, in which the text after the bar is a speaker note. */
+export function typedBookmark(frame: FrameNumber, text: string): Bookmark {
+  const { note, ...bookmark } = bookmarkOf(frame, text);
+  return note === undefined ? bookmark : { ...bookmark, speakerNote: note };
+}
+
 /** Not in the middle of a letter. */
 function cutTo(length: number, text: string): string {
   return plainOf(text.trim().slice(0, length));

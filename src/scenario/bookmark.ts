@@ -1,6 +1,6 @@
 /**
  * Bookmarks: places of a run by name, and what their author wants to say there. They are the beats of a demonstration. People type
- * `name | note` (bookmark-text.ts); how a link carries them is link/bookmarks.ts.
+ * `name | speaker note` (bookmark-text.ts); how a link carries them is link/bookmarks.ts.
  */
 
 import type { FrameNumber, Point } from '#sim';
@@ -17,10 +17,22 @@ export interface Bookmark {
   readonly name: string;
   /** The second line of the scene. Absent: none. */
   readonly note?: string;
+  /** The note is from a link of version 1, where it may be a speaker note. It is still shown, but it is shared only on request. */
+  readonly isNotePrivate?: true;
+  /** Only the speaker window and the list of bookmarks show it, and it is shared only on request. */
+  readonly speakerNote?: string;
   /** Absent: the view of the scene before. */
   readonly view?: StageView;
   /** The region that the scene is about. Absent: the first. */
   readonly region?: number;
   /** The scene's subject. Absent: that of its key event. */
   readonly points?: readonly Point[];
+}
+
+export function hasSpeakerNote({ isNotePrivate, speakerNote }: Bookmark): boolean {
+  return isNotePrivate === true || speakerNote !== undefined;
+}
+
+export function withoutSpeakerNote({ note, isNotePrivate, speakerNote: _, ...bookmark }: Bookmark): Bookmark {
+  return note === undefined || isNotePrivate ? bookmark : { ...bookmark, note };
 }

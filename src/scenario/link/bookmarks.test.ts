@@ -2,8 +2,8 @@ import { deflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LIMITS } from '#sim';
-import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
-import { bookmarkOf, bookmarksOf } from '../bookmark-text.ts';
+import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, hasSpeakerNote, NOTE_LENGTH, withoutSpeakerNote } from '../bookmark.ts';
+import { bookmarkOf, bookmarksOf, typedBookmark } from '../bookmark-text.ts';
 import { printScenarioFile } from '../file/print.ts';
 import { readScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
@@ -115,4 +115,32 @@ test('a bomb for a list is left out', () => {
 test('one a frame, the later of two', () => {
   const expected: Bookmark[] = [{ frame: 3, name: 'b' }];
   expect(readBookmarks(['3:a', '3:b'], []).bookmarks).toEqual(expected);
+});
+
+describe('speaker notes', () => {
+  const shared = async (bookmarks: readonly Bookmark[]) =>
+    decodeLink(await encodeLink({ scenario, step: 5, bookmarks }, presetScenario), presetScenario).value.bookmarks;
+  const typed = typedBookmark(10, 'Crash | Do not mention the exam');
+  const ofFile = { frame: 20, name: 'Vote', note: 'Node 2 asks for votes.' };
+  const [ofOldLink] = opened(`&beats=${packed([[30, 'Leader', 'Ask who wins']])}`).bookmarks;
+
+  test('are no part of a scene, and are left out while the notes of a file stay', async () => {
+    expect(typed).toEqual({ frame: 10, name: 'Crash', speakerNote: 'Do not mention the exam' });
+    expect(await shared([typed, ofFile, ofOldLink].map(withoutSpeakerNote))).toEqual([
+      { frame: 10, name: 'Crash' },
+      ofFile,
+      { frame: 30, name: 'Leader' },
+    ]);
+  });
+
+  test('stay private in a link that includes them', async () => {
+    const bookmarks = await shared([typed, ofFile, ofOldLink]);
+    expect(bookmarks).toEqual([typed, ofFile, ofOldLink]);
+    expect(bookmarks.map(hasSpeakerNote)).toEqual([true, false, true]);
+  });
+
+  test('include each note of version 1, which is still shown', () => {
+    expect(ofOldLink).toEqual({ frame: 30, name: 'Leader', note: 'Ask who wins', isNotePrivate: true });
+    expect(opened('&mark=30:Leader|Ask who wins').bookmarks).toEqual([ofOldLink]);
+  });
 });

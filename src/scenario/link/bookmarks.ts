@@ -1,4 +1,8 @@
-/** Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has a note, a view, a region or a subject. */
+/**
+ * Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has more than a name.
+ *
+ * Version 1 has one kind of note, which may be a scene's text or a speaker note. Version 2 tells them apart, and begins with `v2.`.
+ */
 
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
@@ -6,22 +10,32 @@ import { bookmarkOf, NOTE_AFTER } from '../bookmark-text.ts';
 import { deflate } from '../pack/deflate.ts';
 import type { inflate } from '../pack/inflate.ts';
 import { readJson } from '../pack/json.ts';
+import { plainOf } from '../plain-text.ts';
 import { formatPoint, parsePoint } from '../point-text.ts';
 import type { Decoded } from '../problem.ts';
 import { formatView, parseView } from '../stage-view.ts';
 
-/** The parameters of a link, by name. */
+const VERSION_2 = 'v2.';
+const VERSION_1_FIELDS = 6;
+
+/** Returns the parameters of a link, in the lowest version that has the bookmarks' fields. */
 export async function writeBookmarks(
   bookmarks: readonly Bookmark[],
 ): Promise<readonly (readonly [name: 'mark' | 'beats', text: string])[]> {
-  const packed = bookmarks.map(packBookmark);
+  if (bookmarks.some(needsVersion2)) return [['beats', VERSION_2 + (await deflate(JSON.stringify(bookmarks.map(packBookmark))))]];
+  const packed = bookmarks.map(({ isNotePrivate: _, ...bookmark }) => packBookmark(bookmark));
   if (packed.some(({ length }) => length > 2)) return [['beats', await deflate(JSON.stringify(packed))]];
   return bookmarks.map(({ frame, name }) => ['mark', `${frame}:${name}`]);
 }
 
-/** Returns `[frame, name, note, view, region, points]` without the empty fields at its end. */
-function packBookmark({ frame, name, note = '', view, region, points = [] }: Bookmark): readonly (number | string)[] {
-  const optional = [note, view === undefined ? '' : formatView(view), region ?? '', points.map(formatPoint).join()];
+function needsVersion2({ note, isNotePrivate, speakerNote }: Bookmark): boolean {
+  return (Boolean(note) && !isNotePrivate) || speakerNote !== undefined;
+}
+
+/** Returns `[frame, name, note, view, region, points, isNotePrivate, speakerNote]` without the empty fields at its end. */
+function packBookmark(bookmark: Bookmark): readonly (number | string | boolean)[] {
+  const { frame, name, note = '', view, region = '', points = [], isNotePrivate = '', speakerNote = '' } = bookmark;
+  const optional = [note, view === undefined ? '' : formatView(view), region, points.map(formatPoint).join(), isNotePrivate, speakerNote];
   return [frame, name, ...optional.slice(0, optional.findLastIndex((field) => field !== '') + 1)];
 }
 
@@ -34,8 +48,12 @@ interface ReadBookmarks {
 
 /** Never throws. `marks` and `beats` are the parameters of these names, and `unpack` is needed only for the latter. */
 export function readBookmarks(marks: readonly string[], beats: readonly string[], unpack: typeof inflate): ReadBookmarks {
-  const packed = beats.flatMap((payload) => readBeats(unpack(payload)));
-  const all = [...marks.map(readMark), ...packed.map(readBeat)];
+  const packed = beats.flatMap((payload) =>
+    payload.startsWith(VERSION_2)
+      ? readBeats(unpack(payload.slice(VERSION_2.length))).map(readVersion2)
+      : readBeats(unpack(payload)).map(readBeat).map(withPrivateNote),
+  );
+  const all = [...marks.map(readMark).map(withPrivateNote), ...packed];
   const byFrame = new Map(all.slice(0, BOOKMARKS_KEPT).flatMap((each) => (each === undefined ? [] : [[each.frame, each]])));
   return { bookmarks: [...byFrame.values()], found: all.length };
 }
@@ -44,6 +62,24 @@ export function readBookmarks(marks: readonly string[], beats: readonly string[]
 function readBeats(text: Decoded<string>): readonly unknown[] {
   const raw = text.ok ? readJson(text.value)?.value : undefined;
   return Array.isArray(raw) ? raw : [undefined];
+}
+
+function withPrivateNote(bookmark: Bookmark | undefined): Bookmark | undefined {
+  return bookmark?.note === undefined ? bookmark : { ...bookmark, isNotePrivate: true };
+}
+
+function readVersion2(raw: unknown): Bookmark | undefined {
+  const bookmark = readBeat(raw);
+  if (bookmark === undefined) return undefined;
+  const [isNotePrivate, speakerText = ''] = (raw as readonly unknown[]).slice(VERSION_1_FIELDS);
+  const speakerNote = readText(speakerText, NOTE_LENGTH);
+  if (speakerNote === undefined) return undefined;
+  const whole = { ...bookmark, ...(speakerNote !== '' && { speakerNote }) };
+  return isNotePrivate === true ? withPrivateNote(whole) : whole;
+}
+
+function readText(raw: unknown, maxLength: number): string | undefined {
+  return typeof raw === 'string' && raw.length <= maxLength ? plainOf(raw, ' ').trim() : undefined;
 }
 
 function readBeat(raw: unknown): Bookmark | undefined {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { hasSpeakerNote } from '../bookmark.ts';
 import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
 import { encodeLink } from './codec.ts';
@@ -31,6 +32,10 @@ test('breakpoints, bookmarks and the moments of acts are among what is kept', as
     ...['first vote', '', 'it stands', 'down: 3'],
     ...[['The vote', 'Ask who wins'], 'A leader'],
     ...[['A leader', 'Ask: who may vote for it?'], ['分区', '多数派继续,少数派等待。'], 'healed'],
+    ['A scene', 'Its public note'],
+    ['Older', 'A private note'],
   ]);
+  const secrets = all.flatMap(({ bookmarks = [] }) => bookmarks.filter(hasSpeakerNote).map(({ note, speakerNote }) => speakerNote ?? note));
+  expect(secrets).toEqual(['Ask who wins', 'Ask: who may vote for it?', '多数派继续,少数派等待。', 'Its speaker note', 'A private note']);
   expect(all.flatMap(({ scenario }) => scenario.acts).filter(({ at }) => at !== undefined).length).toBeGreaterThan(1);
 });

@@ -99,4 +99,10 @@ export const GOLDEN_LINKS: readonly GoldenLink[] = [
     frame: 45,
     hash: '60dca974',
   },
+  // Version 2 of `beats`: a public note, a speaker note, and a private note of version 1.
+  {
+    link: '#calm-election?step=80&beats=v2.i442MtBRclQoTk7NS1XSUfIsKVYoKE3KyUxWyMsvAYkgI5BscUFqYnZqEUQ6VifaDKjfPycltUgJZE5BUWZZYkkquuaSotLU2FgA',
+    frame: 80,
+    hash: '89a0acf9',
+  },
 ];

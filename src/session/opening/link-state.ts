@@ -1,6 +1,6 @@
 /** Converts between a session and what a link holds beside the run: the step, region, view, comparison, breakpoints and bookmarks. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { LinkContent, Scenario } from '#scenario';
+import { type LinkContent, type Scenario, withoutSpeakerNote } from '#scenario';
 import { type FrameNumber, LIMITS } from '#sim';
 import type { Place } from '../keep/keeper.ts';
 import type { Breakpoints } from '../playback/breakpoints.ts';
@@ -18,7 +18,7 @@ export interface LinkTarget {
 
 export function linkContentOf(session: LinkTarget, step: number, withNotes: boolean): LinkContent {
   const state = session.store.getState();
-  const bookmarks = withNotes ? state.bookmarks : state.bookmarks.map(({ note, ...bookmark }) => bookmark);
+  const bookmarks = withNotes ? state.bookmarks : state.bookmarks.map(withoutSpeakerNote);
   const position = { step, substep: substepAt(state, step) };
   return { scenario: session.scenario(), ...position, ...choicesOf(state), breakpoints: state.breakpoints, bookmarks };
 }

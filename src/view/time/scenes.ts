@@ -7,6 +7,7 @@ export interface Beat {
   readonly name: string;
   /** The second line of the scene. Absent: none. */
   readonly note?: string;
+  readonly speakerNote?: string;
   readonly points?: readonly Point[];
 }
 

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { linkForStudents } from '#page/student-address.ts';
-import { encodeLink, FRAGMENT_LIMIT, type Scenario, SOURCE_LIMIT, type StageView } from '#scenario';
+import { encodeLink, FRAGMENT_LIMIT, type Scenario, SOURCE_LIMIT, type StageView, withoutSpeakerNote } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { Menu, MenuItem } from '#ui/controls/menu.tsx';
@@ -34,7 +34,7 @@ export function Share() {
   const fragmentWith = async (included: string | undefined, view?: StageView): Promise<string | undefined> => {
     const scenario = withSource(session.portableScenario(), included);
     const { cursor: step, bookmarks, title } = session.store.getState();
-    const fragment = await encodeLink({ scenario, step, bookmarks, view, title }, () => undefined);
+    const fragment = await encodeLink({ scenario, step, bookmarks: bookmarks.map(withoutSpeakerNote), view, title }, () => undefined);
     return fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT ? undefined : fragment;
   };
   const copy = async (included: string | undefined) => {

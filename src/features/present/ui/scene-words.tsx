@@ -11,7 +11,7 @@ import styles from './present.module.css';
 import { outcomeWithLines, SlideNarrationAnnouncer, SlideOutcome } from './slide-outcome.tsx';
 
 interface SceneWordsProps {
-  /** With a speaker window, the notes of the user's own scenes are shown only there. */
+  /** With a speaker window, private notes are shown only there. */
   readonly hasSpeakerWindow: boolean;
 }
 
@@ -23,11 +23,10 @@ export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const isOnTheWay = useIsOnTheWay();
   const { headline, reason, event, skipped } = narration;
   const outcome = outcomeWithLines(narration);
-  const isNotePrivate = useSessionState(({ bookmarks }) => bookmarks.length > 0) && hasSpeakerWindow;
   const { scene } = useScene(frame.number);
   const { place, of } = useScenePlace(frame.number);
   const isAtScene = !useSessionState(isNarrating) && scene?.frame === frame.number;
-  const line = isAtScene && isNotePrivate ? event : (reason ?? event);
+  const line = isAtScene && hasSpeakerWindow && scene.isNotePrivate ? event : (reason ?? event);
   const time = isAtScene ? undefined : (event?.text ?? skipped);
   return (
     <section className={styles.words} aria-label={text.screen.narration.label} data-narrates={!isAtScene}>

@@ -140,8 +140,8 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
   }
   const [sentence = '', why = ''] = sentencesOnSlide(session, text);
   if (scene === undefined) {
-    const { name = '', note = '' } = currentScene(session) ?? {};
-    return { ...base, sentence, why, beat: name, note };
+    const { name = '', note = '', speakerNote = note } = currentScene(session) ?? {};
+    return { ...base, sentence, why, beat: name, note: speakerNote };
   }
   const { run, step, question, answers } = scene;
   const note = step?.note ?? saidIn(run.file.course.goal ?? '', run.file, text.language);

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { linkForStudents, studentAddress } from '#page/student-address.ts';
-import { type CourseId, PRESETS } from '#scenario';
+import { type CourseId, hasSpeakerNote, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useLanguageChoice } from '../../state/language/language.ts';
@@ -24,11 +24,11 @@ interface Moment {
   readonly say: (said: CopyOutcome) => void;
   /** What goes with the run, to tick. */
   readonly options: ReactNode;
-  /** The options that put the user's solution or notes into the link. They are on by default, so they must stay in sight. */
+  /** The options that put the user's solution or notes into the link. They must stay in sight. */
   readonly privateOptions: ReactNode;
 }
 
-const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false, lesson: true, attempt: true };
+const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: false, preview: false, lesson: true, attempt: true };
 type Part = keyof typeof NOTHING;
 
 /** `draft` is the lesson that is open in Create. The link opens at `openingStep`, or else at the step that is shown. */
@@ -100,7 +100,7 @@ function Options({ chosen, offered, hasAttempt, isPrivate, onChoose }: OptionsPr
   const layout = useLayoutName();
   const lang = useLanguage();
   const naming = useMessageNaming();
-  const hasNotes = useSessionState((state) => state.bookmarks.some(({ note }) => note !== undefined));
+  const hasNotes = useSessionState((state) => state.bookmarks.some(hasSpeakerNote));
   const isPreset = useSessionState(({ name }) => PRESETS.some(({ id }) => id === name));
   const isRun = offered === null || !chosen.lesson;
   const labels: readonly (readonly [Part, string])[] = [

@@ -1,6 +1,6 @@
 /** Places worth finding again: named, jumped to, removed. A place beyond the end of the run is made when somebody goes there. */
 import { type FormEvent, type ReactNode, useState } from 'react';
-import { BOOKMARK_LENGTH, type Bookmark, bookmarkOf, NOTE_LENGTH } from '#scenario';
+import { BOOKMARK_LENGTH, type Bookmark, NOTE_LENGTH, typedBookmark } from '#scenario';
 import { removeBookmark, removedBookmarks, restoreBookmark } from '../../actions/time/marking.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
@@ -8,7 +8,8 @@ import { useSession, useSessionState, useText } from '../../session-context.tsx'
 import styles from './time.module.css';
 
 export function Bookmarks() {
-  const { bookmarks: words } = useText().time;
+  const { time, screen, share } = useText();
+  const words = time.bookmarks;
   const list = useSessionState((state) => state.bookmarks);
   return (
     <section className={styles.section} aria-labelledby="bookmarks-title">
@@ -27,15 +28,15 @@ export function Bookmarks() {
       <LastRemoved />
       <Naming />
       <p id="bookmark-note" className={styles.hint}>
-        {words.note}
+        {screen.sentences([words.note, share.notesInAddress])}
       </p>
     </section>
   );
 }
 
-function Row({ bookmark: { frame, name, note } }: { readonly bookmark: Bookmark }) {
+function Row({ bookmark: { frame, name, note, speakerNote } }: { readonly bookmark: Bookmark }) {
   const session = useSession();
-  const { time, screen } = useText();
+  const { time, screen, share } = useText();
   const words = time.bookmarks;
   const here = useSessionState((state) => state.cursor === frame);
   const ahead = useSessionState((state) => state.head < frame);
@@ -47,6 +48,7 @@ function Row({ bookmark: { frame, name, note } }: { readonly bookmark: Bookmark 
         {name === '' ? '' : ` ${name}`}
         {ahead && <span className={styles.hits}> {words.ahead}</span>}
         {note !== undefined && <span className={styles.note}>{note}</span>}
+        {speakerNote !== undefined && <span className={styles.note}>{share.speakerNote(speakerNote)}</span>}
       </button>
       <Button kind="icon" label={words.removeOf(step)} onClick={() => removeBookmark(session, frame)}>
         <Icon name="close" size={16} />
@@ -74,7 +76,9 @@ function Naming() {
   const [name, setName] = useState('');
   const put = (event: FormEvent) => {
     event.preventDefault();
-    session.bookmarks.put(bookmarkOf(cursor, name));
+    // The scene's own text and view stay.
+    const { speakerNote: _, ...earlier } = session.bookmarks.list().find(({ frame }) => frame === cursor) ?? {};
+    session.bookmarks.put({ ...earlier, ...typedBookmark(cursor, name) });
     setName('');
   };
   return (
