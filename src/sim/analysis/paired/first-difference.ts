@@ -19,6 +19,7 @@ export interface Difference {
 }
 
 interface Change {
+  readonly aspect: string;
   readonly frame: FrameNumber;
   readonly node: NodeId;
   readonly value: string;
@@ -54,8 +55,9 @@ export function firstDifference(
   tolerance: VirtualTime,
 ): Difference | undefined {
   const [ourSize, theirSize] = mapPair(alignment.runs, (run) => run.frame(0).nodes.length);
+  const changes = mapPair(alignment.runs, (run) => changesOf(run, ourSize !== theirSize));
   const search = (from: Pair<FrameNumber>, tolerances: readonly VirtualTime[]): Difference | undefined => {
-    const traces = mapPair(alignment.runs, (run, side) => tracesOf(run, from[side], ourSize !== theirSize));
+    const traces = mapPair(changes, (own, side) => tracesOf(own, from[side]));
     const starts = mapPair(alignment.runs, (run, side) => run.frame(from[side] - 1));
     for (const side of SIDES) dropCatchingUp(traces[side], starts[side], starts[otherSide(side)]);
     return tolerances.map((each) => earliestMismatch(alignment, traces, each)).find((found) => found !== undefined);
@@ -85,16 +87,18 @@ function dropCatchingUp(traces: Traces, own: Frame, other: Frame): void {
   }
 }
 
-function tracesOf(run: GrowingRun, from: FrameNumber, sizesDiffer: boolean): Traces {
-  const traces: Traces = new Map();
-  for (let number = from; number <= run.head(); number += 1) {
-    for (const [aspect, node, value] of changesIn(run.frame(number - 1), run.frame(number), sizesDiffer)) {
-      const trace = traces.get(aspect) ?? [];
-      trace.push({ frame: number, node, value });
-      traces.set(aspect, trace);
-    }
+function changesOf(run: GrowingRun, sizesDiffer: boolean): readonly Change[] {
+  const changes: Change[] = [];
+  for (let frame = 1; frame <= run.head(); frame += 1) {
+    for (const [aspect, node, value] of changesIn(run.frame(frame - 1), run.frame(frame), sizesDiffer))
+      changes.push({ aspect, frame, node, value });
   }
-  return traces;
+  return changes;
+}
+
+function tracesOf(changes: readonly Change[], from: FrameNumber): Traces {
+  const later = changes.filter(({ frame }) => frame >= from);
+  return Map.groupBy(later, ({ aspect }) => aspect);
 }
 
 function* changesIn(
