@@ -1,11 +1,12 @@
 /**
  * Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has more than a name.
  *
- * Version 1 has one kind of note, which may be a scene's text or a speaker note. Version 2 tells them apart, and begins with `v2.`.
+ * Version 1 has one kind of note, which may be a scene's text or a speaker note. Version 2 tells them apart, adds captions, and
+ * begins with `v2.`.
  */
 
 import { LIMITS } from '#sim';
-import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
+import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, HEADLINE_LENGTH, NOTE_LENGTH } from '../bookmark.ts';
 import { bookmarkOf, NOTE_AFTER } from '../bookmark-text.ts';
 import { deflate } from '../pack/deflate.ts';
 import type { inflate } from '../pack/inflate.ts';
@@ -28,14 +29,16 @@ export async function writeBookmarks(
   return bookmarks.map(({ frame, name }) => ['mark', `${frame}:${name}`]);
 }
 
-function needsVersion2({ note, isNotePrivate, speakerNote }: Bookmark): boolean {
-  return (Boolean(note) && !isNotePrivate) || speakerNote !== undefined;
+function needsVersion2({ note, isNotePrivate, speakerNote, caption }: Bookmark): boolean {
+  return (Boolean(note) && !isNotePrivate) || speakerNote !== undefined || caption !== undefined;
 }
 
-/** Returns `[frame, name, note, view, region, points, isNotePrivate, speakerNote]` without the empty fields at its end. */
+/** Returns `[frame, name, note, view, region, points, isNotePrivate, speakerNote, headline, explanation]`, without empty fields at its end. */
 function packBookmark(bookmark: Bookmark): readonly (number | string | boolean)[] {
   const { frame, name, note = '', view, region = '', points = [], isNotePrivate = '', speakerNote = '' } = bookmark;
-  const optional = [note, view === undefined ? '' : formatView(view), region, points.map(formatPoint).join(), isNotePrivate, speakerNote];
+  const { headline = '', explanation = '' } = bookmark.caption ?? {};
+  const ofVersion1 = [note, view === undefined ? '' : formatView(view), region, points.map(formatPoint).join()];
+  const optional = [...ofVersion1, isNotePrivate, speakerNote, headline, explanation];
   return [frame, name, ...optional.slice(0, optional.findLastIndex((field) => field !== '') + 1)];
 }
 
@@ -71,14 +74,18 @@ function withPrivateNote(bookmark: Bookmark | undefined): Bookmark | undefined {
 function readVersion2(raw: unknown): Bookmark | undefined {
   const bookmark = readBeat(raw);
   if (bookmark === undefined) return undefined;
-  const [isNotePrivate, speakerText = ''] = (raw as readonly unknown[]).slice(VERSION_1_FIELDS);
+  const [isNotePrivate, speakerText, headlineText, explanationText] = (raw as readonly unknown[]).slice(VERSION_1_FIELDS);
   const speakerNote = readText(speakerText, NOTE_LENGTH);
-  if (speakerNote === undefined) return undefined;
-  const whole = { ...bookmark, ...(speakerNote !== '' && { speakerNote }) };
+  const headline = readText(headlineText, HEADLINE_LENGTH);
+  const explanation = readText(explanationText, NOTE_LENGTH);
+  if (speakerNote === undefined || headline === undefined || explanation === undefined) return undefined;
+  const whole = { ...bookmark, ...(speakerNote !== '' && { speakerNote }), ...(headline !== '' && { caption: { headline, explanation } }) };
   return isNotePrivate === true ? withPrivateNote(whole) : whole;
 }
 
+/** An absent text is empty, and one that cannot be read is undefined. */
 function readText(raw: unknown, maxLength: number): string | undefined {
+  if (raw === undefined) return '';
   return typeof raw === 'string' && raw.length <= maxLength ? plainOf(raw, ' ').trim() : undefined;
 }
 

@@ -34,6 +34,10 @@ test('breakpoints, bookmarks and the moments of acts are among what is kept', as
     ...[['A leader', 'Ask: who may vote for it?'], ['分区', '多数派继续,少数派等待。'], 'healed'],
     ['A scene', 'Its public note'],
     ['Older', 'A private note'],
+    '',
+  ]);
+  expect(all.flatMap(({ bookmarks = [] }) => bookmarks.flatMap(({ caption }) => caption ?? []))).toEqual([
+    { headline: 'All is calm.', explanation: 'Only heartbeats travel.' },
   ]);
   const secrets = all.flatMap(({ bookmarks = [] }) => bookmarks.filter(hasSpeakerNote).map(({ note, speakerNote }) => speakerNote ?? note));
   expect(secrets).toEqual(['Ask who wins', 'Ask: who may vote for it?', '多数派继续,少数派等待。', 'Its speaker note', 'A private note']);

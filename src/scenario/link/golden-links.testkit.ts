@@ -105,4 +105,10 @@ export const GOLDEN_LINKS: readonly GoldenLink[] = [
     frame: 80,
     hash: '89a0acf9',
   },
+  // A caption.
+  {
+    link: '#calm-election?step=80&beats=v2.i462MNBRUsKGHHNyFDKLFZITc3L1gFz_vJxKhYzUxKKSpNTEkmKFkqLEstQcPaXYWAA',
+    frame: 80,
+    hash: '89a0acf9',
+  },
 ];

@@ -22,6 +22,13 @@ function fileOfPreset({ scenario, show, versus, bookmarks = [] }: Printed, optio
     .join('\n');
   const text = preset.text.replace(/^zh:\n[\s\S]*/m, '').replace(/^seed: .*$/m, () => head);
   const own = bookmarks.length === 0 ? [] : ownBookmarks(text, options);
+  // A reworded scene replaces the preset's, whereas two beats at one step would be joined.
+  if (
+    bookmarks.some(
+      ({ frame, name: called, note }) => note && own.some((each) => each.frame === frame && (each.name !== called || each.note !== note)),
+    )
+  )
+    return undefined;
   const more = bookmarks.filter(({ frame, name: called }) => !own.some((each) => each.frame === frame && each.name === called));
   const file = text + stepLines(beatsOf(more));
   // Beats of both may be more than a file has: then it is printed, with the bookmarks alone.

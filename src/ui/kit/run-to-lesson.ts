@@ -2,3 +2,4 @@
 export { laboratoryLink } from '../app/screens/page-screens.ts';
 export { lessonOfLink, type NoLesson } from '../course/lesson/lesson-of-link.ts';
 export { targetOfLink } from '../course/lesson/link-target.ts';
+export { scenesOfFile } from '../playback/narration/scenes/lesson-source.ts';

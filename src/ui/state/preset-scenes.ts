@@ -7,6 +7,7 @@ import type { FrameNumber } from '#sim';
 import { laboratoryScenes, type SceneSequence, sceneSequenceOf } from '#view/time';
 import { features } from '../installed-features.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { captionsOf, marksOf, sceneOfCaption, withCaptions } from './captions/captions.ts';
 import { freePlayStart } from './free-play.ts';
 import { inPieces } from './in-pieces.ts';
 import { currentCatalogue } from './language/language.ts';
@@ -94,18 +95,24 @@ export function onPresetScenes(session: Session, listener: () => void): () => vo
 
 /** Returns the stops of a presentation. */
 export function sceneSequenceNow(session: Session): SceneSequence {
-  const { bookmarks } = session.store.getState();
+  const bookmarks = marksOf(session);
   // A comparison changes a slide from its start, although it replaces no command.
   const changedAt = freePlayStart(session);
   if (changedAt !== undefined && bookmarks.length > 0) return sceneSequenceOf([], bookmarks, changedAt);
-  return sequenceWithPreset(session, bookmarks);
+  return captioned(session, sequenceWithPreset(session, bookmarks));
 }
 
 /** Returns the scenes that the page tells outside a presentation or a lesson. */
 export function scenesNow(session: Session): Pick<SceneSequence, 'beats' | 'lastDescribedFrame'> {
-  const { bookmarks } = session.store.getState();
+  const bookmarks = marksOf(session);
   const nextCommand = session.scenario().acts.find(({ after }) => after >= (bookmarks.at(-1)?.frame ?? 0));
-  return laboratoryScenes(bookmarks, sequenceWithPreset(session, []), nextCommand?.after);
+  return captioned(session, laboratoryScenes(bookmarks, sequenceWithPreset(session, []), nextCommand?.after));
+}
+
+/** The captions among the scenes become scenes too. A later one must not, because the scenes of commands come only after all others. */
+function captioned<Scenes extends Pick<SceneSequence, 'beats' | 'lastDescribedFrame'>>(session: Session, scenes: Scenes): Scenes {
+  const among = captionsOf(session).filter(({ frame }) => frame <= scenes.lastDescribedFrame);
+  return { ...scenes, beats: withCaptions(scenes.beats, among.map(sceneOfCaption)) };
 }
 
 /** Returns the last frame that the run shares with the preset of its name. It is null if there is none, and undefined until that is known. */

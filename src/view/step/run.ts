@@ -44,6 +44,8 @@ export interface Scene {
   readonly since?: FrameNumber | undefined;
   /** The scene's subject. Absent: that of its key event. */
   readonly points?: readonly Point[] | undefined;
+  /** A caption has made the step a scene. Its picture stays the one that the author was describing. */
+  readonly isAdded?: true;
 }
 
 export function pointsAt(scene: Pick<Scene, 'points'> | undefined, part: PointedPart): boolean {

@@ -4,11 +4,13 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { runState } from '../../state/run-state.ts';
 
-/** The named bookmarks that were removed from this run, oldest first. */
+/** The bookmarks with a text that were removed from this run, oldest first. */
 export const removedBookmarks = runState<{ readonly list: readonly Bookmark[] }>({ list: [] });
 
 export function removeBookmark(session: Session, frame: FrameNumber): void {
-  const named = session.store.getState().bookmarks.filter((each) => each.frame === frame && each.name !== '');
+  const named = session.store
+    .getState()
+    .bookmarks.filter((each) => each.frame === frame && (each.name !== '' || (each.caption ?? each.speakerNote) !== undefined));
   removedBookmarks.set(session, { list: [...removedBookmarks.get(session).list, ...named] });
   session.bookmarks.remove(frame);
 }

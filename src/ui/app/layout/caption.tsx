@@ -12,6 +12,7 @@ import { useSession, useSessionState } from '../../session-context.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { HasViewList } from '../../stage/views/view-switch.tsx';
+import { editedCaption } from '../../state/captions/captions.ts';
 import { useIsNarrow, useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
 import { hasCommandsAfter } from '../../state/own-scenes.ts';
@@ -19,6 +20,7 @@ import { useScenes } from '../../state/scene.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import styles from './caption.module.css';
 
+const CaptionEditor = lazy(async () => (await import('../../playback/narration/editing/caption-editor.tsx')).CaptionEditor);
 const Lesson = lazy(async () => (await import('../../course/lesson/lesson.tsx')).Lesson);
 
 /** With this many more lines, a phone that is 320 px wide shows a scene of 320 letters. A longer scene needs "Why?". */
@@ -48,6 +50,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
   const isSmallEmbed = useIsNarrow() && embedMode === 'bare';
   const isFolded = (isPhone || isSmallEmbed) && lesson === null;
   const hasNotes = note !== undefined && lesson === null && !(isFolded && hasSheet);
+  const editedStep = editedCaption.useValue().step;
   const isReceived = useIsReceived();
   const [barBox, { width: barWidth }] = useBox();
   // A lesson's free play has its own place for the notice.
@@ -85,6 +88,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
         </HasTransport>
         {hasNotice && <ReplacedNotice className={styles.notice} />}
       </div>
+      {editedStep !== undefined && <CaptionEditor key={editedStep} step={editedStep} />}
       <div ref={barBox} className={styles.bar}>
         <HasViewList value={isFolded && !isPhone}>{bar}</HasViewList>
       </div>

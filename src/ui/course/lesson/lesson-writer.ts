@@ -18,7 +18,7 @@ import { isSameRun, openEmbeddedSession, type Session } from '#session';
 import type { Catalogue } from '#view/text';
 import { runToScene } from '../../actions/time/scenes.ts';
 import { features } from '../../installed-features.ts';
-import { lessonSource } from '../../playback/narration/scenes/lesson-source.ts';
+import { lessonSource, withCaptionsOf } from '../../playback/narration/scenes/lesson-source.ts';
 import { inPieces } from '../../state/in-pieces.ts';
 import { sourceOfLesson } from './course-run.ts';
 import type { MadeLesson, NoLesson } from './lesson-of-link.ts';
@@ -72,7 +72,8 @@ function takeOver(source: string, run: CourseRun | undefined): MadeLesson | NoLe
 
 async function lessonOfRun(session: Session, text: Catalogue): Promise<MadeLesson | NoLesson> {
   const { versus } = session.store.getState();
-  const { title, scenes } = await scenesOfRun(session, text);
+  const { title, scenes: told } = await scenesOfRun(session, text);
+  const scenes = withCaptionsOf(session, told);
   // A comparison that does not fit its run has ended by now.
   if (versus !== session.store.getState().versus) return { problem: 'no-run' };
   const source = await lessonSource({ scenario: session.portableScenario(), versus: versus ?? undefined }, title, scenes);

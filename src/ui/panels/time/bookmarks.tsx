@@ -34,7 +34,7 @@ export function Bookmarks() {
   );
 }
 
-function Row({ bookmark: { frame, name, note, speakerNote } }: { readonly bookmark: Bookmark }) {
+function Row({ bookmark: { frame, name, note, speakerNote, caption } }: { readonly bookmark: Bookmark }) {
   const session = useSession();
   const { time, screen, share } = useText();
   const words = time.bookmarks;
@@ -47,6 +47,7 @@ function Row({ bookmark: { frame, name, note, speakerNote } }: { readonly bookma
         <span className={styles.place}>{step}</span>
         {name === '' ? '' : ` ${name}`}
         {ahead && <span className={styles.hits}> {words.ahead}</span>}
+        {caption !== undefined && <span className={styles.note}>{share.caption.listed(caption.headline)}</span>}
         {note !== undefined && <span className={styles.note}>{note}</span>}
         {speakerNote !== undefined && <span className={styles.note}>{share.speakerNote(speakerNote)}</span>}
       </button>
@@ -64,7 +65,8 @@ function LastRemoved(): ReactNode {
   if (bookmark === undefined) return null;
   return (
     <p className={styles.hint}>
-      {words.deleted(bookmark.name)} <Button onClick={() => restoreBookmark(session, bookmark)}>{words.undelete}</Button>
+      {words.deleted(bookmark.caption?.headline ?? bookmark.name)}{' '}
+      <Button onClick={() => restoreBookmark(session, bookmark)}>{words.undelete}</Button>
     </p>
   );
 }

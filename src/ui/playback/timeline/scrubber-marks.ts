@@ -33,11 +33,11 @@ export function useAllMarks(): readonly AnyMark[] {
         : [{ ...mark, isPrepared: mark.frame <= preparedUntil, name: () => momentHeadline(narratedRun(session), moment, text) }];
     });
     const words = timeline.marks;
-    const own = bookmarks.map(({ frame, name }) => ({
+    const own = bookmarks.map(({ frame, caption, name: given }) => ({
       type: 'bookmark' as const,
       frame,
       label: areScenes ? words.scene : words.bookmark,
-      name: () => (areScenes ? name || words.scene : timeline.bookmark(name)),
+      name: () => (areScenes ? given || words.scene : timeline.bookmark(caption?.headline ?? given)),
     }));
     const stopped = stops.map((frame) => ({
       type: 'breakpoint' as const,
