@@ -1,5 +1,5 @@
 /** Plays the text of a scenario file as a user's own run, and returns what the page would say about it. */
-import { readScenarioFile, readVersus, runScenarioFile } from '#scenario';
+import { completed, readScenarioFile, readVersus, replayInSteps, runScenarioFile } from '#scenario';
 import { LocalRun } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { compareOutcomes } from '#view/compare';
@@ -18,11 +18,7 @@ export function play(source) {
   const played = runScenarioFile(read.file, WITH_PROGRAMS);
   const { cluster, seed, acts } = played.scenario;
   const world = new LocalRun(cluster, seed, WITH_PROGRAMS);
-  for (const { after, command } of acts) {
-    world.runTo(after);
-    world.act(command);
-  }
-  world.runTo(played.frames.length - 1);
+  completed(replayInSteps(world, played.scenario, played.frames.length - 1));
   const run = { ...narratedRun(world.setup, world.frames), ownCommands: { after: 0, acts: () => acts, head: () => world.head.number } };
   const hasResult = () =>
     commandScenesOf(run)
