@@ -15,10 +15,14 @@ export function halvesOf(conf: ConfState, counts: (id: NodeId) => boolean): read
   const half = (voters: readonly NodeId[]): Half => ({
     voters,
     have: voters.filter(counts),
-    needed: voters.length === 0 ? 0 : RULES.quorumSize(voters.length),
+    needed: voters.length === 0 ? 0 : majoritySize(voters.length),
   });
   const incoming = half(conf.voters);
   return RULES.needsOutgoing(conf.votersOutgoing.length) ? [incoming, half(conf.votersOutgoing)] : [incoming];
+}
+
+export function majoritySize(voters: number): number {
+  return RULES.quorumSize(voters);
 }
 
 /** Returns the quorum size that the nodes themselves use, given their broken rules. */
@@ -45,7 +49,7 @@ export function quorumIndex(leader: NodeView): Index {
   const matches = matchesOf(leader);
   const reached = (voters: readonly NodeId[]): Index => {
     const ascending = voters.map((id) => matches.get(id) ?? 0).sort((a, b) => a - b);
-    return ascending[voters.length - RULES.quorumSize(voters.length)] ?? 0;
+    return ascending[voters.length - majoritySize(voters.length)] ?? 0;
   };
   const { voters, votersOutgoing } = leader.conf;
   const incoming = reached(voters);

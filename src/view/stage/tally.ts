@@ -3,7 +3,7 @@
  * the numbers of the nodes that count, inside an outline that holds a majority.
  */
 import type { NodeId } from '#raft';
-import type { Half } from '#sim';
+import { type Half, majoritySize } from '#sim';
 import { textWidth } from '../drawing/text-width.ts';
 import type { Majority } from '../frame/majority.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -62,7 +62,7 @@ export function namedHalves({ halves }: Majority, { marks }: Catalogue): readonl
 
 /** A broken rule can make a node settle for less than a majority. */
 export function neededText({ voters, needed }: Half, { marks }: Catalogue): string {
-  const majority = (voters.length >> 1) + 1;
+  const majority = majoritySize(voters.length);
   if (needed > majority) return marks.needsAll(needed);
   if (needed < majority) return marks.needs(needed);
   return marks.majority(needed);
@@ -70,7 +70,7 @@ export function neededText({ voters, needed }: Half, { marks }: Catalogue): stri
 
 /** Returns what a node needs if a broken rule makes that differ from a majority. */
 export function unusualGoal({ halves }: Majority, text: Catalogue): string | undefined {
-  const half = halves.find(({ voters, needed }) => needed !== (voters.length >> 1) + 1);
+  const half = halves.find(({ voters, needed }) => needed !== majoritySize(voters.length));
   return half && neededText(half, text);
 }
 

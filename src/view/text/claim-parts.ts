@@ -28,10 +28,6 @@ export function sharedCause(parts: readonly LagPart[]): Hindrance | undefined {
   return shared(parts, ({ cause }) => cause)?.cause;
 }
 
-export function majorityOf(voters: readonly NodeId[]): number {
-  return Math.floor(voters.length / 2) + 1;
-}
-
 /** Says what distinguishes a configuration from an earlier one. */
 export function changeOf({
   before,

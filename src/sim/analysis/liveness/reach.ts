@@ -1,6 +1,6 @@
 /**
- * Says whose votes, acknowledgements and heartbeat replies a node can get in a frame, and whether a leader serves. Every sentence and
- * mark about a reachable majority reads this. It describes the present, and predicts nothing.
+ * Says whose votes, acknowledgements and heartbeat replies a node can get in a frame, and whether a leader serves. It describes the
+ * present, and predicts nothing.
  */
 import type { MessageType } from '#raft';
 import type { Frame, NodeView } from '../../frame.ts';
@@ -62,7 +62,7 @@ export class Reach {
   }
 
   /** True if the links alone, whichever nodes are running, keep the node's messages from a majority. */
-  isCutOffFromMajority(node: NodeView): boolean {
+  cannotSendToMajority(node: NodeView): boolean {
     const open = this.#frame.nodes.filter((other) => other === node || !isBlocked(linkBetween(this.#frame.links, node.id, other.id)));
     return !isMajorityFor(node, open);
   }

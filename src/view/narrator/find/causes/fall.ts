@@ -3,7 +3,7 @@ import type { NodeId, Term } from '#raft';
 import { type Frame, type FrameNumber, isRunning, type NodeView, nodeIn, nodeOf } from '#sim';
 import type { NarratedRun } from '../../../step/run.ts';
 import type { AtNode, Leadership } from '../../../summary/facts.ts';
-import { isCutOffFromMajority } from '../reasons/absent-voters.ts';
+import { isMajorityBeyondCuts } from '../reasons/absent-voters.ts';
 import { type Silence, silenceBefore } from './silence.ts';
 
 export type Fall =
@@ -34,7 +34,7 @@ function stopOf({ nodes }: Frame, leader: NodeId): Fall | undefined {
 function isLeadingAt(run: NarratedRun, step: FrameNumber, { node, term }: Leadership): boolean {
   const frame = run.frame(step);
   const leader = nodeOf(frame.nodes, node);
-  return isRunning(leader) && leader.state === 'StateLeader' && leader.term === term && !isCutOffFromMajority({ run, frame }, leader);
+  return isRunning(leader) && leader.state === 'StateLeader' && leader.term === term && !isMajorityBeyondCuts({ run, frame }, leader);
 }
 
 /** `reached` is a node that has passed `term`. Follows that later term back, message by message, to the timer that started it. */

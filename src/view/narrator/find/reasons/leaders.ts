@@ -13,7 +13,7 @@ import { acknowledgersOf } from '../../range/leader-states.ts';
 import type { SceneScope } from '../news.ts';
 import { isSound } from '../range.ts';
 import { rule } from '../state.ts';
-import { absencesOf, absentVoters, isCutOffFromMajority } from './absent-voters.ts';
+import { absencesOf, absentVoters, isMajorityBeyondCuts } from './absent-voters.ts';
 import { interruption, type Reason, twoSentences } from './choices.ts';
 import { fallClaim, fallIn } from './falls.ts';
 import { resentCopies } from './lost-messages.ts';
@@ -84,7 +84,7 @@ export function countOfVoters(scope: SceneScope, leader: NodeView): Reason {
 export function replacedLeader(scope: SceneScope, node: NodeView | undefined): Candidate {
   if (node === undefined || replacingTerm(scope, node) === undefined) return undefined;
   if (node.paused) return { type: 'paused-leader', node: node.id, term: node.term };
-  return isCutOffFromMajority(scope, node) ? { type: 'cut-off-leader', node: node.id, term: node.term } : staleLeader(scope, node);
+  return isMajorityBeyondCuts(scope, node) ? { type: 'cut-off-leader', node: node.id, term: node.term } : staleLeader(scope, node);
 }
 
 /** Like `replacedLeader`, but it names the later term instead of a fault. */

@@ -1,8 +1,10 @@
 /** English: the claims about configurations, the history of a request, snapshots, and how a violation came about. */
+
 import type { ConfState, NodeId } from '#raft';
+import { majoritySize } from '#sim';
 import type { HistoryFacts, RetryCause } from '../../../narrator/claims/history.ts';
 import type { Clauses } from '../../../narrator/claims/wording.ts';
-import { changeOf, majorityOf } from '../../claim-parts.ts';
+import { changeOf } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
 import { capitalized, duration, list, times, verb } from '../free-play/phrases.ts';
@@ -16,7 +18,7 @@ const set = (ids: readonly NodeId[]): string => refer('node', ids, `{${idRanges(
 function voters({ voters: ids, learners }: ConfState, when: string): string {
   const others = learners.length === 0 ? '' : `, with ${some(learners)} as ${verb(learners, 'a learner', 'learners')}`;
   if (ids.length === 1) return `the only voter is ${when} ${some(ids)}${others}`;
-  return `the voters are ${when} ${some(ids)}${others}, so a majority is ${majorityOf(ids)} of ${ids.length}`;
+  return `the voters are ${when} ${some(ids)}${others}, so a majority is ${majoritySize(ids.length)} of ${ids.length}`;
 }
 
 function configuration(facts: HistoryFacts['configuration']): string {
@@ -31,7 +33,7 @@ function configuration(facts: HistoryFacts['configuration']): string {
       return count > 1 ? `After ${count} changes, ${voters(after, 'again')}` : `That changes nothing: ${voters(after, 'still')}`;
     case 'learners':
       if (learners.length === 0) return voters(after, 'still');
-      return `${some(learners)} ${verb(learners, 'is a learner and does', 'are learners and do')} not vote, so a majority is still ${majorityOf(after.voters)} of ${after.voters.length}`;
+      return `${some(learners)} ${verb(learners, 'is a learner and does', 'are learners and do')} not vote, so a majority is still ${majoritySize(after.voters.length)} of ${after.voters.length}`;
     case 'voters':
       return `${wasJoint ? 'After passing through joint consensus, ' : ''}${voters(after, 'now')}`;
   }

@@ -1,8 +1,10 @@
 /** Chinese: the claims about configurations, the history of a request, snapshots, and how a violation came about. */
+
 import type { ConfState, NodeId } from '#raft';
+import { majoritySize } from '#sim';
 import type { HistoryFacts, RetryCause } from '../../../narrator/claims/history.ts';
 import type { Clauses } from '../../../narrator/claims/wording.ts';
-import { changeOf, majorityOf } from '../../claim-parts.ts';
+import { changeOf } from '../../claim-parts.ts';
 import { idRanges } from '../../id-ranges.ts';
 import { refer } from '../../references.ts';
 import { duration } from '../free-play/phrases.ts';
@@ -13,7 +15,7 @@ import { notesText } from './notes.ts';
 import { refusal } from './requests.ts';
 
 const set = (ids: readonly NodeId[]): string => refer('node', ids, `{${idRanges(ids).join(', ')}}`);
-const majority = (ids: readonly NodeId[]): string => `${ids.length} 个中的 ${majorityOf(ids)} 个`;
+const majority = (ids: readonly NodeId[]): string => `${ids.length} 个中的 ${majoritySize(ids.length)} 个`;
 
 function voters({ voters: ids, learners }: ConfState, when: string): string {
   const others = learners.length === 0 ? '' : `，学习者是${some(learners)}`;
