@@ -9,7 +9,7 @@ import { playComparison } from '../../src/cli/compared-runs.ts';
 import { outagesClaim, took } from '../../src/view/narrator/find/time.ts';
 import { tellComparison } from '../../src/view/narrator/tell-comparison.ts';
 import { withScenes } from '../../src/view/narrator/tests/demonstrations.testkit.ts';
-import { pairRuler } from '../../src/view/narrator/words/comparison-text.ts';
+import { Words } from '../../src/view/narrator/words/words.ts';
 import { narratedRun } from '../../src/view/step/stories.testkit.ts';
 import { pathOf } from '../../src/view/summary/request-path.ts';
 import { fateAt } from '../../src/view/summary/request-record.ts';
@@ -138,7 +138,7 @@ describe('in a comparison', () => {
       const { rows } = tellComparison(
         { runs, alignment, commands: 'same' },
         pair.map(({ last }) => last),
-        pairRuler(runs, EN),
+        runs.map((run) => new Words(run, EN)),
       );
       const ofTime = rows.filter(({ kind }) => ['outage', 'latency', 'start'].includes(kind));
       expect(ofTime, `seeds ${pair.map(({ scenario }) => scenario.seed)}`).toEqual([]);

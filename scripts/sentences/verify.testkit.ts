@@ -5,7 +5,6 @@ import { playComparison } from '../../src/cli/compared-runs.ts';
 import { comparisonSetupOf } from '../../src/view/compare/compared-outcome.ts';
 import { tell } from '../../src/view/narrator/tell.ts';
 import { tellComparison } from '../../src/view/narrator/tell-comparison.ts';
-import { pairRuler } from '../../src/view/narrator/words/comparison-text.ts';
 import { Words } from '../../src/view/narrator/words/words.ts';
 import { ZH } from '../../src/view/text/zh.ts';
 import { CHECKS, partsOf } from './checks/checks.testkit.ts';
@@ -74,7 +73,11 @@ export function problemsOfOutcome(run, outcome) {
 
 /** Returns the claims of a comparison, and the evidence of both runs over the same time. */
 export function tellBothRuns(played) {
-  const comparison = tellComparison(comparisonSetupOf(played), played.frames, pairRuler(played.runs, EN));
+  const comparison = tellComparison(
+    comparisonSetupOf(played),
+    played.frames,
+    played.runs.map((run) => new Words(run, EN)),
+  );
   const sides = played.runs.map((run, side) => new Evidence(run, 0, played.frames[side]));
   const delay = played.alignment.delayAt(1, played.frames[1]) ?? 0;
   const end = Math.max(sides[0].last.time, sides[1].last.time - delay);
@@ -82,11 +85,24 @@ export function tellBothRuns(played) {
   return { ...comparison, sides };
 }
 
-export function untrueComparison({ headlines, rows, contrast, sides }) {
-  return sides.flatMap((evidence, side) => {
+const wordsOf = (sides, pair) => pair.map((claims, side) => claims && new Words(sides[side].run, EN).plain(claims));
+const readAlike = (sides, pair) => new Set(wordsOf(sides, pair)).size === 1;
+
+/** The claims decide what differs, but a reader must be able to see it. A forecast is no difference, so the row of the present is exempt. */
+function wrongMarks({ rows, contrast, sides }) {
+  const marked = rows.filter(({ kind }) => kind !== 'now').map(({ cells, differs }) => [cells.map((cell) => cell?.claims), differs]);
+  return [...marked, ...(contrast ? [[contrast.claims, true]] : [])]
+    .filter(([pair, differs]) => readAlike(sides, pair) === differs)
+    .map(([pair, differs]) => `Marked as ${differs ? 'different' : 'equal'}: ${wordsOf(sides, pair).join(' | ')}`);
+}
+
+export function untrueComparison(comparison) {
+  const { headlines, rows, contrast, sides } = comparison;
+  const untrue = sides.flatMap((evidence, side) => {
     const claims = [...headlines[side], ...(contrast?.claims[side] ?? []), ...rows.flatMap(({ cells }) => cells[side]?.claims ?? [])];
     return [...untrueClaims(evidence, claims), ...disagreements(flattened(claims))].map((problem) => `side ${side + 1}: ${problem}`);
   });
+  return [...untrue, ...wrongMarks(comparison)];
 }
 
 /** A frame's hash leaves out the clients, the violations and the cluster's own message loss. */
@@ -103,7 +119,6 @@ export async function problemsOfComparison(first, change) {
   const played = await playComparison(first, read.versus);
   const comparison = tellBothRuns(played);
   const { sides, differs, headlines } = comparison;
-  const readsTheSame = pairRuler(played.runs, EN).readsTheSame(headlines);
-  const inventsDifference = identityOf(sides[0]) === identityOf(sides[1]) && (differs || !readsTheSame);
+  const inventsDifference = identityOf(sides[0]) === identityOf(sides[1]) && (differs || !readAlike(sides, headlines));
   return [...untrueComparison(comparison), ...(inventsDifference ? ['Identical runs differ'] : [])];
 }

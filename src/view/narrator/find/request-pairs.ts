@@ -1,6 +1,8 @@
 /** Says which requests of two runs come from the same command. */
-import { type Alignment, mapPair, type Pair } from '#sim';
+
+import type { Alignment, Pair } from '#sim';
 import type { RequestFate } from '../../summary/facts.ts';
+import { askedBy } from '../claims/meaning.ts';
 
 export type RequestPair = Pair<RequestFate | undefined>;
 
@@ -22,14 +24,6 @@ export function pairRequests([ours, theirs]: Pair<readonly RequestFate[]>, align
   return [...ours.map((own): RequestPair => [own, partners.get(own)]), ...[...unpaired].map((other): RequestPair => [undefined, other])];
 }
 
-export function asksTheSame(requests: Pair<RequestFate>): boolean {
-  const [ours, theirs] = mapPair(requests, ({ kind }) => {
-    if (kind.type === 'transfer') return `transfer ${kind.to}`;
-    // The same command adds a learner in one run, and demotes a voter in a run that began with more nodes.
-    if (kind.type === 'change' && kind.roleChange?.type === 'demotion') return `demote ${kind.roleChange.node}`;
-    if (kind.type === 'change') return kind.changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join();
-    const { op } = kind;
-    return JSON.stringify([op.type, op.key, 'value' in op && op.value, 'expect' in op && op.expect]);
-  });
-  return ours === theirs;
+export function asksTheSame([ours, theirs]: Pair<RequestFate>): boolean {
+  return askedBy(ours) === askedBy(theirs);
 }

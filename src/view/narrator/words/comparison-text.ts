@@ -1,9 +1,8 @@
 /** Words a comparison. */
 import { type FrameNumber, mapPair, type Pair, type Side } from '#sim';
-import type { NarratedRun } from '../../step/run.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Sentence } from '../../text/references.ts';
-import { type ComparisonSetup, type PairRuler, tellComparison } from '../tell-comparison.ts';
+import { type ComparisonSetup, tellComparison } from '../tell-comparison.ts';
 import { Words } from './words.ts';
 
 export interface ComparedLine {
@@ -26,15 +25,9 @@ export interface ComparisonText {
   readonly contrast: { readonly side: Side; readonly sentences: Pair<Sentence> } | undefined;
 }
 
-export function pairRuler(runs: Pair<NarratedRun>, text: Catalogue): PairRuler & { readonly sides: Pair<Words> } {
-  const sides = mapPair(runs, (run) => new Words(run, text));
-  return { sides, readsTheSame: ([ours, theirs]) => (ours && sides[0].plain(ours)) === (theirs && sides[1].plain(theirs)) };
-}
-
 export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>, text: Catalogue): ComparisonText {
-  const ruler = pairRuler(setup.runs, text);
-  const { sides } = ruler;
-  const { ranges, headlines, rows, differs, contrast, steps } = tellComparison(setup, frames, ruler);
+  const sides = mapPair(setup.runs, (run) => new Words(run, text));
+  const { ranges, headlines, rows, differs, contrast, steps } = tellComparison(setup, frames, sides);
   return {
     headlines: mapPair(headlines, (claims, side) => sides[side].headline(claims)),
     hasViolation: mapPair(ranges, ({ summary }) => summary.violations.length > 0),
