@@ -36,7 +36,10 @@ export async function captionsOf({ run, played, versus }, text) {
   const captions = new Map();
   for (const scene of scenes) {
     const [{ result }] = sceneRows(run, [scene], head, text);
-    captions.set(`Scene ${scene.position + 1}`, text.screen.sentences(Object.values(result ?? {}).filter(Boolean)));
+    captions.set(
+      `Scene ${scene.position + 1}`,
+      text.screen.sentences([result?.headline, result?.reason, result?.furtherNews].filter(Boolean)),
+    );
   }
   const stories = sceneRows(run, scenes, head, text).map((row) => rowStory(run, row, head));
   for (const { frame, name, note } of storyScenes(run, stories, '', text)) captions.set(`Slide at step ${frame}`, `${name} | ${note}`);

@@ -2,9 +2,11 @@
  * Chooses the slides that precede the outcome of a row of scenes: its set-up, and its first consequence.
  * Invariant: the steps of a row's slides ascend strictly, from its first command to its outcome.
  */
+
 import { type EventKind, type Frame, type FrameNumber, nodeOf } from '#sim';
 import type { NarratedRun } from '../step/run.ts';
 import { stepAt } from '../step/step.ts';
+import { stepClauses } from '../step/step-text.ts';
 import { hasOutcomes } from '../summary/summary.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { afterBoots } from './commands/situation.ts';
@@ -13,6 +15,7 @@ import { keyStepsBetween } from './range/key-steps.ts';
 import { sceneOutcome } from './range/scene-outcome.ts';
 import { type SceneRow, sceneRows } from './scene-rows.ts';
 import { newsOf } from './tell.ts';
+import type { SceneText } from './words/outcome-text.ts';
 
 /** The events that change who leads or what a log says. A set-up stands before the first of them. */
 const TURNS: readonly EventKind[] = ['step-down', 'win', 'repair', 'installed', 'candidate', 'pre-candidate', 'violation'];
@@ -78,17 +81,23 @@ export function rowStory(run: NarratedRun, row: SceneRow, head: FrameNumber): Ro
   };
 }
 
+/** `shortHeadline` is that of playback, for a slide that lacks the room for the step's own. */
 export function consequenceText(
   run: NarratedRun,
   { row, consequence: step = 0 }: RowStory,
   text: Catalogue,
-): { readonly name: string; readonly note: string } {
+): SceneText & { readonly shortHeadline?: string | undefined } {
   const result = row.first === row.last ? undefined : sceneRows(run, [row.first], step, text)[0]?.result;
-  if (result !== undefined) return { name: result.headline, note: result.reason ?? '' };
+  if (result !== undefined) return result;
   const { headline, reason } = stepAt({ ...run, narrator: undefined, ownCommands: undefined, scenes: [] }, step).sentences(text);
   // The step's own reason is about whatever else the message has made the former leader do.
   const { node = 0, kind, decision = step } = run.keyEvents().at(step) ?? {};
   const [before = 0, after = 0] = [decision - 1, step].map((at) => nodeOf(run.frame(at).nodes, node)?.term);
   const isDeposed = kind === 'step-down' && after > before;
-  return { name: headline.text, note: isDeposed ? text.story.rule.newerTerm : (reason?.text ?? '') };
+  return {
+    headline: headline.text,
+    shortHeadline: Object.values(stepClauses(run, decision, text).briefs ?? {}).find(Boolean),
+    reason: isDeposed ? text.story.rule.newerTerm : reason?.text,
+    furtherNews: undefined,
+  };
 }

@@ -23,6 +23,15 @@ interface Network {
 
 /** Returns one sentence without its full stop. A healthy network and a plain partition have no shape, and return undefined. */
 export function shapeText(text: Catalogue, frame: Pick<Frame, 'nodes' | 'links'>): string | undefined {
+  const parts = shapeParts(text, frame);
+  return parts && (parts.cutOff.length === 0 ? parts.shape : text.network.shape.besideCutOff(parts.cutOff, parts.shape));
+}
+
+/** Returns the nodes that are cut off from all others, and the shape of the rest. */
+export function shapeParts(
+  text: Catalogue,
+  frame: Pick<Frame, 'nodes' | 'links'>,
+): { readonly cutOff: readonly NodeId[]; readonly shape: string } | undefined {
   const count = frame.nodes.length;
   const links = shapingLinks(count, frame.links);
   const sides = sidesOf(count, frame.links);
@@ -37,7 +46,7 @@ export function shapeText(text: Catalogue, frame: Pick<Frame, 'nodes' | 'links'>
   const running = ids.filter((id) => isRunning(nodeOf(frame.nodes, id)));
   const shape =
     aroundNodeText(words, network, running) ?? pathText(words, network) ?? leavesText(words, network, running) ?? linksText(words, network);
-  return cutOff.length === 0 ? shape : words.besideCutOff(cutOff, shape);
+  return { cutOff, shape };
 }
 
 /** Recognises the shapes that one node explains: it is the hub, it receives nothing, or it sends nothing. */

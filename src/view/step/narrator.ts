@@ -35,6 +35,8 @@ export interface RemedyButton {
 
 export interface OutcomeText {
   readonly headline: Sentence;
+  /** The headline as two sentences, if it consists of two claims. */
+  readonly halves?: readonly string[] | undefined;
   /** The present state, and its remedy. */
   readonly now: Sentence | undefined;
   /** Like `now`, for a text that further commands may follow. It does not promise that the leader stays. */

@@ -6,7 +6,7 @@ import { Demonstration } from '#testkit/view/step/stories';
 import { stepAt } from '#view/step';
 import { EN } from '#view/text';
 import { CREATE_EN } from '../text/en.ts';
-import { fitted, sceneTextAt } from './scene-text.ts';
+import { sceneTextAt } from './scene-text.ts';
 import { lessonTemplate } from './templates.ts';
 
 const { run, last } = presetRun('leader-crash');
@@ -20,14 +20,12 @@ function read(source) {
 const EMPTY = read(lessonTemplate(CREATE_EN, 'etcd'));
 const withScene = (text, position = POSITION) => read(writeOutline(addCard(EMPTY, position, text).outline));
 
-test.each([
-  ['Node 1 wins.', 'Node 1 wins.'],
-  ['Node 1 wins. It sends heartbeats to all.', 'Node 1 wins.'],
-  ['Node 1 times out, and starts an election.', 'Node 1 times out'],
-  ['Node 1 sends to nodes 2, 3, 4 and 5.', 'Node 1 sends to nodes 2, 3, 4…'],
-  ['节点 1 赢得了任期 2 的选举，并立即向其他所有节点发送了心跳消息。', '节点 1 赢得了任期 2 的选举'],
-])('“%s” is shortened to 30 characters', (text, expected) => {
-  expect(fitted(text, 30)).toBe(expected);
+test('a headline that is too long for a title is not cut', () => {
+  const story = new Demonstration({}, 1);
+  story.world.act({ type: 'tick-period', node: 1, perMille: 2_000 });
+  const { name, note } = sceneTextAt(story.run, story.world.head.number, EN);
+  const { headline } = stepAt(story.run, story.world.head.number).sentences(EN);
+  expect([name, note.slice(0, headline.text.length)]).toEqual(['The situation', headline.text]);
 });
 
 test('the words of every step fit a scene, and are read back from its source', () => {

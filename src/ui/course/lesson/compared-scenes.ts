@@ -1,10 +1,10 @@
 /** The scenes of the lesson that is made from a comparison: its set-up, and its result. It moves the session's playhead. */
 import { BOOKMARKS_KEPT, type Bookmark } from '#scenario';
 import { lastBoot, lastCommonFrame, type Session } from '#session';
-import { type FrameNumber, followsRaft, mapPair, type Pair } from '#sim';
+import { type FrameNumber, followsRaft, mapPair, type Pair, SIDES, type Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import { type RowStory, rowStory, sceneRows } from '#view/narrator';
-import { stateSentences } from '#view/narrator/commands';
+import { premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
 import { commandScenesOf } from '#view/narrator/range';
 import type { NarratedRun } from '#view/step';
 import { type Catalogue, sentenceOf } from '#view/text';
@@ -14,7 +14,7 @@ import { outcomeFrames, outcomesAt } from '../../compare/outcomes.ts';
 import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
 import { highestTerm, REPETITION } from '../../stage/skip/skip.ts';
 import { comparisonState, cursorOf, type OpenComparison } from '../../state/comparison.ts';
-import { sideTitles } from '../../state/side-titles.ts';
+import { sideSettings, titleOfSettings } from '../../state/side-titles.ts';
 import { narratedRun } from '../../state/step.ts';
 import { optionSentences } from './background.ts';
 import { fitsHeading, setUpScene } from './story-scenes.ts';
@@ -48,10 +48,17 @@ export function comparedTitle(session: Session, text: Catalogue): string | undef
   return open.rule?.[text.language].title ?? changeTitle(open, text) ?? text.compare.slideName(...sideLabels(open, text));
 }
 
+/** Returns the side of the only run that has a changed rule. */
+function changedSide({ comparison: { sessions } }: OpenComparison): Side | undefined {
+  return SIDES.find((side) => !followsRaft(sessions[side].setup()) && followsRaft(sessions[side === 0 ? 1 : 0].setup()));
+}
+
 /** Names the changed rule, if only one of the runs has one. */
 function changeTitle(open: OpenComparison, text: Catalogue): string | undefined {
-  const changedSide = sideLabels(open, text).indexOf(text.situation.changed);
-  return sideTitles(text, open.versus, open.comparison.sessions)[changedSide]?.split(' · ').at(-1);
+  const side = changedSide(open);
+  return side === undefined
+    ? undefined
+    : titleOfSettings(text, sideSettings(text, open.versus, open.comparison.sessions)[side].slice(-1), false);
 }
 
 /** Says what the two runs are, which a phone cannot show side by side. */
@@ -70,14 +77,15 @@ function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): r
   const parting = hasSameCommands ? 0 : lastCommonFrame(scenario, second.scenario());
   const frame = Math.max(story?.setUp ?? parting, lastBoot(scenario));
   if (frame >= outcome) return [];
-  // The slide shows both runs, so it says only what holds in both.
-  const inSecond = stateSentences(narratedRun(second), open.alignment.settledPairAt(0, frame)[1], text);
-  const holds = (sentence: string): boolean => inSecond.includes(sentence);
+  const otherPremises = premisesAt(narratedRun(second), open.alignment.settledPairAt(0, frame)[1]);
   const { whichDiffers: question, twoRuns: fallback } = text.situation;
   const { title } = session.store.getState();
   const options = [...optionSentences([session.setup(), second.setup()], text), differenceSentence(open, text)];
-  if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, options, holds }, text), frame }];
-  const note = text.screen.sentences([...stateSentences(run, frame, text).filter(holds), ...options]);
+  if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, options, otherPremises }, text), frame }];
+  const note = text.screen.sentences([
+    ...stateSentences(run, frame, text, sharedPremises(premisesAt(run, frame), otherPremises)),
+    ...options,
+  ]);
   return [{ frame, ...withinLimits({ name: title || fallback, note }, question) }];
 }
 
@@ -88,13 +96,11 @@ function openStory(run: NarratedRun, outcome: FrameNumber, text: Catalogue): Row
 }
 
 /** The stage has the full titles of both sides, so a slide names only what tells them apart. */
-function sideLabels({ versus, comparison: { sessions } }: OpenComparison, text: Catalogue): Pair<string> {
-  const parts = mapPair(sideTitles(text, versus, sessions, true), (title) => title.split(' · '));
-  return mapPair(sessions, (session, side) => {
-    const other = side === 0 ? 1 : 0;
-    if (!followsRaft(session.setup()) && followsRaft(sessions[other].setup())) return text.situation.changed;
-    const own = parts[side].filter((part) => !parts[other].includes(part));
-    return (own.length > 0 ? own : parts[side]).join(' · ');
+function sideLabels(open: OpenComparison, text: Catalogue): Pair<string> {
+  const settings = sideSettings(text, open.versus, open.comparison.sessions);
+  return mapPair(settings, (all, side) => {
+    const own = all.filter(({ key }) => settings[side === 0 ? 1 : 0].every((other) => other.key !== key));
+    return side === changedSide(open) ? text.situation.changed : titleOfSettings(text, own.length > 0 ? own : all, true);
   });
 }
 
@@ -109,9 +115,7 @@ function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catal
   const { text: headline, detail } = outcomeHeadline(open, outcome, labels, text);
   if (outcome.contrast === undefined && outcome.remark?.type !== 'inconclusive') return sharedResult(outcome, labels, headline, text);
   // The second run is the one that the lecturer has changed, so its result is the news.
-  const result = outcome.contrast && STORY_WORDS[text.language].resultWith(labels[1].split(' · '), outcome.contrast.sentences[1].text);
-  if (result !== undefined && fitsHeading(result)) return { name: result, note: outcome.contrast?.side === 1 ? detail : headline };
-  if (detail.startsWith(labels[1]) && fitsHeading(detail)) return { name: detail, note: headline };
+  if (outcome.contrast?.side === 0 && fitsHeading(detail)) return { name: detail, note: headline };
   if (fitsHeading(headline)) return { name: headline, note: detail };
   return { name: outcome.contrast === undefined ? text.compare.label : text.situation.differ, note: sentences([headline, detail]) };
 }
@@ -123,18 +127,18 @@ function withEndings(open: OpenComparison, frames: Pair<FrameNumber>, text: Cata
   if (contrast === undefined) return outcome;
   const terms = mapPair(open.comparison.sessions, (session, side) => highestTerm(session.frame(frames[side])));
   const sentences = mapPair(contrast.sentences, (sentence, side) => {
-    const hasMoreToSay = sentence.text === text.compare.absent.safety || terms[side] - Math.min(...terms) >= REPETITION.terms;
-    const addsEnding = hasMoreToSay && !hasViolation[side] && sentence.text !== headlines[side].text;
+    const hasMoreToSay = hasViolation[side === 0 ? 1 : 0] || terms[side] - Math.min(...terms) >= REPETITION.terms;
+    const addsEnding = hasMoreToSay && !hasViolation[side] && !contrast.isHeadline[side];
     return addsEnding ? sentenceOf(text.screen.sentences([sentence.text, headlines[side].text])) : sentence;
   });
   return { ...outcome, contrast: { ...contrast, sentences } };
 }
 
 /** Says what both runs did. Their headlines can still differ in a detail, such as which node has won. */
-function sharedResult({ headlines }: ComparedOutcome, labels: Pair<string>, remark: string, text: Catalogue): SlideText {
+function sharedResult({ headlines, haveSameHeadline }: ComparedOutcome, labels: Pair<string>, remark: string, text: Catalogue): SlideText {
   const { situation: words, screen, compare } = text;
   const both = words.inBoth(headlines[0].text);
-  if (headlines[0].text === headlines[1].text) {
+  if (haveSameHeadline) {
     return fitsHeading(both) ? { name: both, note: remark } : { name: words.alike, note: screen.sentences([both, remark]) };
   }
   return {

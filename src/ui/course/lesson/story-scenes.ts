@@ -1,21 +1,13 @@
-/** Tells the rows of a run as a short story: set-up, first consequence and outcome. */
-import { capitalized } from '#common';
-import { BOOKMARK_LENGTH, type Bookmark, NOTE_LENGTH } from '#scenario';
-import { consequenceText, type RowStory } from '#view/narrator';
-import { commandSentences, stateSentences } from '#view/narrator/commands';
+import { type Bookmark, NOTE_LENGTH } from '#scenario';
+import { consequenceText, type RowStory, type SceneText } from '#view/narrator';
+import { commandSentences, type Premise, premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
 import { isPlainWrite, type NarratedRun } from '#view/step';
 import type { Catalogue } from '#view/text';
-import { type SlideText, withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
+import { withinLimits } from '../../playback/narration/scenes/lesson-source.ts';
 import { optionSentences, withElection } from './background.ts';
 
 /** Set-ups and consequences are added only while a lesson has fewer slides than this. Its opening is always added. */
 const SLIDES = 10;
-
-/** A heading, and the clause after it. */
-const CLAUSES = new RegExp(`^(.{8,${BOOKMARK_LENGTH}})(?:, (?:and|but|while) |: |[，：])(.+)$`, 'u');
-
-/** Chinese needs no subject. */
-const HAS_SUBJECT = /^(?:(?:nodes?|the|an?|no|it|its) |\d|\S*=|\P{ASCII})/iu;
 
 interface Opening {
   /** The user's own title, or empty. */
@@ -25,37 +17,26 @@ interface Opening {
   readonly fallback: string;
   /** The sentences about the cluster's options, which follow those about its state. Where the note is full, the first ones are left out. */
   readonly options: readonly string[];
-  /** Selects the sentences about the state that may be said. */
-  readonly holds?: (sentence: string) => boolean;
+  /** In a comparison, what holds in the other run. The slide shows both, so it says only what they share. */
+  readonly otherPremises?: readonly Premise[];
 }
 
-/** A heading drops its full stop. */
+/** A name that does not fit would be moved to the note. */
 export function fitsHeading(name: string): boolean {
-  return name !== '' && name.replace(/[.。]$/, '').length <= BOOKMARK_LENGTH;
+  return name !== '' && withinLimits({ name, note: '' }).note === '';
 }
 
-/** A heading that is too long ends before a clause. The note ends with that clause, or begins with the whole if the clause has no subject. */
-export function slideText({ name, note }: SlideText, { screen }: Catalogue): SlideText {
-  const [, head, rest] = fitsHeading(name) ? [] : (CLAUSES.exec(name) ?? []);
-  if (head === undefined || rest === undefined) return withinLimits({ name, note });
-  if (!HAS_SUBJECT.test(rest)) return withinLimits({ name: head, note: screen.sentences([name, note]) });
-  // A value such as x=1 keeps its case.
-  return withinLimits({ name: head, note: screen.sentences([note, /^\S*=/.test(rest) ? rest : capitalized(rest)]) });
-}
-
-/** Makes two sentences of one that has a semicolon or a colon. */
-function halvesOf(sentence: string, { summary }: Catalogue): readonly string[] {
-  const [, first, second] = /^(.+?)(?:[;:] |[；：])(.+)$/.exec(sentence) ?? [];
-  return first === undefined || second === undefined ? [sentence] : [summary.headline.sentence([first]), capitalized(second)];
+/** Returns a heading that fits, and the rest of the headline, with which the note goes on. */
+function headingOf({ headline, halves = [] }: SceneText, short: string = ''): readonly string[] | undefined {
+  return [[headline], halves, [short]].find(([heading = '']) => fitsHeading(heading));
 }
 
 export function setUpScene(run: NarratedRun, { setUp, end, given }: RowStory, opening: Opening, text: Catalogue): Bookmark {
   const frame = setUp ?? end;
   const told = commandSentences(run, given, text);
-  const state = stateSentences(run, frame, text, given).filter((sentence) => opening.holds?.(sentence) ?? true);
-  const [first = '', ...others] = told.flatMap((sentence, at) =>
-    at === 0 && !fitsHeading(sentence) ? halvesOf(sentence, text) : sentence,
-  );
+  const premises = premisesAt(run, frame, given);
+  const state = stateSentences(run, frame, text, sharedPremises(premises, opening.otherPremises ?? premises));
+  const [first = '', ...others] = told;
   // The heading takes the first command, so that the note continues in the order of the commands.
   const takesCommand = opening.title === '' && fitsHeading(first);
   const name = takesCommand ? first : opening.title || opening.fallback;
@@ -73,8 +54,10 @@ export function setUpScene(run: NarratedRun, { setUp, end, given }: RowStory, op
 
 function consequenceScene(run: NarratedRun, story: RowStory, text: Catalogue): Bookmark {
   const { row, consequence: frame = 0 } = story;
-  const { name, note } = consequenceText(run, story, text);
-  return { frame, ...slideText({ name, note: withElection(run, row.first.start, frame, note, text) }, text) };
+  const result = consequenceText(run, story, text);
+  const [name = '', ...rest] = headingOf(result, result.shortHeadline) ?? [text.situation.situation, result.headline];
+  const note = text.screen.sentences([...rest, withElection(run, row.first.start, frame, result.reason ?? '', text)]);
+  return { frame, ...withinLimits({ name, note }) };
 }
 
 function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, hasSetUp: boolean, text: Catalogue): Bookmark {
@@ -83,11 +66,15 @@ function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, ha
   // The result names the writes itself.
   const areNamed = result !== undefined && untold.every(({ command }) => command.type === 'request' && isPlainWrite(command.op));
   const told = areNamed ? [] : commandSentences(run, untold, text);
-  const [name = text.situation.situation, ...rest] = result === undefined ? told : [result.headline, ...told];
-  if (hasSetUp && result !== undefined && rest[0] !== undefined) rest[0] = text.situation.later(rest[0]);
+  const commands =
+    hasSetUp && result !== undefined ? told.map((sentence, at) => (at === 0 ? text.situation.later(sentence) : sentence)) : told;
+  const heading = result && headingOf(result);
+  // Without a heading of its own, the slide is headed by its first command.
+  const fallback = !hasSetUp && fitsHeading(told[0] ?? '') ? [] : [text.situation[result ? 'result' : 'situation']];
+  const [name = '', ...rest] = heading ? [heading[0], ...commands, ...heading.slice(1)] : [...fallback, ...commands, result?.headline];
   const parts = [...rest, result?.reason, result?.furtherNews].filter((part) => part !== undefined);
   const note = parts.length === 0 && untold.length === 0 ? stateSentences(run, end, text) : parts;
-  return { frame: end, ...slideText({ name, note: text.screen.sentences(note) }, text), ...(points.length > 0 && { points }) };
+  return { frame: end, ...withinLimits({ name, note: text.screen.sentences(note) }), ...(points.length > 0 && { points }) };
 }
 
 /** `title` heads the first slide, and may be empty. It is undefined if an author's scenes open the lesson. */

@@ -1,20 +1,7 @@
-/** Describes a set-up in sentences. It reads no frame after the commands, so it cannot give the result away. */
-import type { EntryId } from '#raft';
-import {
-  type Command,
-  type Frame,
-  type FrameNumber,
-  lastIdOf,
-  leaderOf,
-  nodeOf,
-  regionFrame,
-  type SiteSetup,
-  sitesAmong,
-  wholeSites,
-} from '#sim';
+import { type Command, type Frame, type FrameNumber, nodeOf, regionFrame, type SiteSetup, sitesAmong, wholeSites } from '#sim';
 import { commandName, onOneLine } from '../../log/cell-text.ts';
 import { sidesOf } from '../../network/partition.ts';
-import { shapeText } from '../../network/shape.ts';
+import { shapeParts } from '../../network/shape.ts';
 import { commandText } from '../../step/commands.ts';
 import { contextOf } from '../../step/context.ts';
 import { isPlainWrite } from '../../step/entry-names.ts';
@@ -30,7 +17,7 @@ const SHAPES_NETWORK: ReadonlySet<Command['type']> = new Set(['cut', 'heal', 'pa
 const GROUPED: ReadonlySet<Command['type']> = new Set(['crash', 'restart', 'pause', 'resume', 'drop'] as const);
 const MOST_SENTENCES = 4;
 
-const shapesNetwork = ({ command }: GivenCommand): boolean => SHAPES_NETWORK.has(command.type);
+export const shapesNetwork = ({ command }: GivenCommand): boolean => SHAPES_NETWORK.has(command.type);
 
 /** A file's first commands can precede the start of the nodes, which a picture needs. */
 export function afterBoots(run: NarratedRun, step: FrameNumber): FrameNumber {
@@ -40,15 +27,17 @@ export function afterBoots(run: NarratedRun, step: FrameNumber): FrameNumber {
   return last;
 }
 
-/** Says who can reach whom, whichever commands have brought that about. Returns undefined if no link is closed. */
-function networkSentence(frame: Frame, setup: SiteSetup, text: Catalogue): string | undefined {
-  const shape = shapeText(text, frame);
-  if (shape !== undefined) return text.summary.headline.sentence([shape]);
+/** Says who can reach whom, whichever commands have brought that about. The list is empty if no link is closed. */
+export function networkSentences(frame: Frame, setup: SiteSetup, text: Catalogue): readonly string[] {
+  const { situation: words } = text;
+  const { cutOff = [], shape } = shapeParts(text, frame) ?? {};
+  if (shape !== undefined)
+    return cutOff.length > 0 ? [words.cutOff(cutOff), words.amongRest(shape)] : [text.summary.headline.sentence([shape])];
   const sides = sidesOf(frame.nodes.length, frame.links).toSorted((a, b) => a.length - b.length);
-  if (sides.length < 2) return undefined;
-  if (sides.length > 2) return text.situation.sides(sides.length);
+  if (sides.length < 2) return [];
+  if (sides.length > 2) return [words.sides(sides.length)];
   const names = wholeSites(sitesAmong(setup, frame.nodes.length), sides[0] ?? []);
-  return names ? text.sites.situation.cutOff(names) : text.situation.cutOff(sides[0] ?? []);
+  return [names ? text.sites.situation.cutOff(names) : words.cutOff(sides[0] ?? [])];
 }
 
 /** Tells commands in the present tense. Consecutive commands that shape the network are told by their result. */
@@ -64,7 +53,7 @@ export function commandSentences(
     if (group !== undefined && groupKey(group[0]) === groupKey(given)) group.push(given);
     else groups.push([given]);
   }
-  const told = groups.slice(0, most).map((group) => groupSentence(run, group, text));
+  const told = groups.slice(0, most).flatMap((group) => groupSentences(run, group, text));
   const untold = groups.slice(most).flat().length;
   return untold > 0 ? [...told, text.situation.more(untold)] : told;
 }
@@ -76,13 +65,17 @@ function groupKey(given: GivenCommand): string {
   return GROUPED.has(command.type) ? command.type : `${frame}`;
 }
 
+function groupSentences(run: NarratedRun, group: Group, text: Catalogue): readonly string[] {
+  const action = siteActionOf(run, group);
+  if (action !== undefined) return [text.sites.situation[action.verb === 'isolate' ? 'cutOff' : action.verb](action.names)];
+  if (!shapesNetwork(group[0])) return [groupSentence(run, group, text)];
+  const sentences = networkSentences(run.frame(afterBoots(run, (group.at(-1) ?? group[0]).frame)), run.setup(), text);
+  return sentences.length > 0 ? sentences : [text.situation.healed];
+}
+
 function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string {
   const { situation: words } = text;
   const [{ command, frame }] = group;
-  const action = siteActionOf(run, group);
-  if (action !== undefined) return text.sites.situation[action.verb === 'isolate' ? 'cutOff' : action.verb](action.names);
-  if (shapesNetwork(group[0]))
-    return networkSentence(run.frame(afterBoots(run, group.at(-1)?.frame ?? frame)), run.setup(), text) ?? words.healed;
   const [after, before] = [frame, frame - 1].map((step) => regionFrame(run.frame(step), command.region ?? 1)) as [Frame, Frame];
   const ids = [...new Set(group.flatMap((each) => ('node' in each.command ? each.command.node : [])))].sort((a, b) => a - b);
   const isLeader = ids.length === 1 && nodeOf(before.nodes, ids[0] ?? 0)?.state === 'StateLeader';
@@ -113,33 +106,4 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
     default:
       return ordinary();
   }
-}
-
-/** Says what holds at a step and matters for a prediction, apart from what `commands` are about to say. */
-export function stateSentences(
-  run: NarratedRun,
-  step: FrameNumber,
-  text: Catalogue,
-  commands: readonly GivenCommand[] = [],
-): readonly string[] {
-  const { situation: words } = text;
-  const frame = run.frame(step);
-  const leader = leaderOf(frame);
-  const isLed = leader?.health === 'up';
-  const named = commands.flatMap(({ command }) => (command.type === 'crash' || command.type === 'restart' ? command.node : []));
-  const down = frame.nodes.filter(({ id, health, incarnation }) => health === 'down' && incarnation > 0 && !named.includes(id));
-  const downIds = down.map(({ id }) => id);
-  const downSites = wholeSites(sitesAmong(run.setup(), frame.nodes.length), downIds);
-  const best = frame.nodes.filter(({ log }) => frame.nodes.every((other) => !isAhead(lastIdOf(other.log), lastIdOf(log))));
-  const namesLogs = !isLed && run.setup().given !== undefined && best.length < frame.nodes.length;
-  return [
-    isLed ? words.leads(leader.id, leader.term) : undefined,
-    namesLogs ? words.bestLogs(best.map(({ id }) => id)) : undefined,
-    downSites ? text.sites.situation.down(downSites) : downIds.length > 0 ? words.down(downIds) : undefined,
-    commands.some(shapesNetwork) ? undefined : networkSentence(frame, run.setup(), text),
-  ].filter((sentence) => sentence !== undefined);
-}
-
-function isAhead(a: EntryId, b: EntryId): boolean {
-  return a.term === b.term ? a.index > b.index : a.term > b.term;
 }

@@ -1,7 +1,9 @@
 /** Words a comparison. */
+
 import { type FrameNumber, mapPair, type Pair, type Side } from '#sim';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Sentence } from '../../text/references.ts';
+import { saySame } from '../claims/meaning.ts';
 import { type ComparisonSetup, tellComparison } from '../tell-comparison.ts';
 import { Words } from './words.ts';
 
@@ -15,6 +17,7 @@ export interface ComparedLine {
 
 export interface ComparisonText {
   readonly headlines: Pair<Sentence>;
+  readonly haveSameHeadline: boolean;
   readonly hasViolation: Pair<boolean>;
   /** The steps that state the outcomes. No key event lies between them and the end of the summaries. */
   readonly steps: Pair<FrameNumber>;
@@ -22,7 +25,14 @@ export interface ComparisonText {
   readonly lines: readonly ComparedLine[];
   readonly differs: boolean;
   /** The most important difference: what each run has to say about it, and the run whose sentence is the headline. */
-  readonly contrast: { readonly side: Side; readonly sentences: Pair<Sentence> } | undefined;
+  readonly contrast: ContrastText | undefined;
+}
+
+interface ContrastText {
+  readonly side: Side;
+  readonly sentences: Pair<Sentence>;
+  /** Whether a run's sentence says the same as its headline. */
+  readonly isHeadline: Pair<boolean>;
 }
 
 export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>, text: Catalogue): ComparisonText {
@@ -30,6 +40,7 @@ export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>
   const { ranges, headlines, rows, differs, contrast, steps } = tellComparison(setup, frames, sides);
   return {
     headlines: mapPair(headlines, (claims, side) => sides[side].headline(claims)),
+    haveSameHeadline: saySame(headlines),
     hasViolation: mapPair(ranges, ({ summary }) => summary.violations.length > 0),
     steps,
     lines: rows.map((row) => {
@@ -41,6 +52,7 @@ export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>
     differs,
     contrast: contrast && {
       side: contrast.side,
+      isHeadline: mapPair(contrast.claims, (claims, side) => saySame([claims, headlines[side]])),
       sentences: mapPair(contrast.claims, (claims, side) => sides[side][contrast.isHeadline ? 'headline' : 'sentences'](claims)),
     },
   };

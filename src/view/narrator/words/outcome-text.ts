@@ -1,4 +1,5 @@
 /** Words a narration for the caption and the summary, and combines it with the sentences of its step. */
+
 import type { Command, FrameNumber } from '#sim';
 import { sentences } from '../../step/context.ts';
 import type { OutcomeLine, OutcomeText, RemedyButton, StepSentences } from '../../step/narrator.ts';
@@ -13,10 +14,13 @@ import type { Line } from '../find/lines.ts';
 import { isBrief } from '../find/range.ts';
 import type { Outcome, SettledState } from '../range/outcome.ts';
 import { captionOf, tell } from '../tell.ts';
+import { halvesOfHeadline } from './halves.ts';
 import { Words } from './words.ts';
 
 export interface SceneText {
   readonly headline: string;
+  /** The headline as two sentences, if it consists of two claims. */
+  readonly halves?: readonly string[] | undefined;
   readonly reason: string | undefined;
   readonly furtherNews: string | undefined;
 }
@@ -34,7 +38,16 @@ export function keyStepText(run: NarratedRun, from: FrameNumber, to: FrameNumber
 }
 
 function captionText({ headline, reason, further }: Caption, words: Words): SceneText {
-  return { headline: words.headline(headline).text, reason: words.plain(reason), furtherNews: words.plain(further) };
+  return {
+    headline: words.headline(headline).text,
+    halves: halvesText(headline, words),
+    reason: words.plain(reason),
+    furtherNews: words.plain(further),
+  };
+}
+
+function halvesText(headline: readonly Claim[], words: Words): SceneText['halves'] {
+  return halvesOfHeadline(headline)?.map((claim) => words.headline([claim]).text);
 }
 
 /** With `isWhole`, the outcome has its lines even if the steps have little history. */
@@ -52,6 +65,7 @@ export function describeOutcome(run: NarratedRun, outcome: Outcome, text: Catalo
   const decisive = explainable.find(({ about }) => about?.lostWrites?.length) ?? explainable[0];
   return {
     headline: words.headline(headline),
+    halves: halvesText(headline, words),
     now: now && words.sentences(now.claims),
     nowWithoutPromise: now && words.sentences(now.claims.filter((claim) => !isPromise(claim))),
     since: words.own.since(range.from),

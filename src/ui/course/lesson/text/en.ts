@@ -5,11 +5,6 @@ export const STORY_EN = {
   preVote: 'With PreVote, a node first asks for pre-votes, and starts an election only if a majority would vote for it.',
   checkQuorum: 'With CheckQuorum, a leader steps down if it does not hear from a majority.',
   changedRule: (title: string): string => `One of the two runs does not follow Raft. ${title}.`,
-  /** Returns undefined unless a part of the run's title, such as “With PreVote”, can begin the sentence. */
-  resultWith: (titles: readonly string[], result: string): string | undefined => {
-    const title = titles.findLast((each) => /^With(?:out)? /.test(each));
-    return title && `${title}, ${result.replace(/^\p{Lu}(?=\p{Ll}* )/u, (first) => first.toLowerCase())}`;
-  },
   campaigned: (node: NodeId, term: Term, hasTimedOut: boolean): string =>
     `Node ${node} ${hasTimedOut ? 'timed out and ' : ''}started an election in term ${term}.`,
   passedOn: (node: NodeId, leader: NodeId): string => `Node ${node} adopted that term, and its message has now reached node ${leader}.`,

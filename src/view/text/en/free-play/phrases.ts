@@ -16,3 +16,5 @@ export const oneOf = (ids: readonly NodeId[]): string =>
 export { duration } from '../../duration.ts';
 /** A user's key keeps its case. */
 export const opening = (clause: string): string => clause.replace(/^(?:the|nodes?|sites?|entry|one) /, withCapital);
+/** Lets a sentence continue another. A name such as PreVote, and a write such as X=1, keep their case. */
+export const lowered = (sentence: string): string => sentence.replace(/^[A-Z](?=[a-z]*[ ,])/, (first) => first.toLowerCase());
