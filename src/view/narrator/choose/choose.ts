@@ -96,6 +96,8 @@ export function firstMatch<Item extends { readonly role?: Role }>(
   { headlines }: Pick<Policy, 'headlines'>,
 ): readonly [Pattern, readonly Item[]] {
   for (const pattern of headlines) {
+    const { given } = pattern;
+    if (given !== undefined && !items.some((item) => hasRole(item, given))) continue;
     const clauses: Item[] = [];
     for (const place of pattern.clauses) {
       const item = items.find((each) => !clauses.includes(each) && hasRole(each, [place].flat()));

@@ -4,16 +4,13 @@ import type { NarratedRun } from '../../step/run.ts';
 import type { Leadership, RequestFate, Summary } from '../../summary/facts.ts';
 import { hasSucceeded, hasTakenEffect, isDoomed, keepsCommits, type RequestStatus, statusOf } from '../../summary/request-status.ts';
 import { leadersUpTo, summarize } from '../../summary/summary.ts';
-import type { Candidate } from '../claims/claim.ts';
 import { leaderOutcome, servingOutcome } from '../range/leader-states.ts';
 import type { Outcome, SettledState } from '../range/outcome.ts';
 import { commitTestAt } from '../range/settled.ts';
 import { type Vacancy, vacancyOf } from './causes/vacancy.ts';
 import { deposedLeaders } from './leaders.ts';
-import { ownResultOf } from './own-result.ts';
 import { currentLeadership, type Range, rangeOf } from './range.ts';
 import { withoutRepeatedChanges } from './requests.ts';
-import { isServingState } from './state.ts';
 
 /** Requests that have fared alike. Only writes share a group. `doomed`: they are open, but can never be committed. */
 export interface RequestGroup {
@@ -38,8 +35,6 @@ export interface SceneScope extends Range {
    * has requests to report.
    */
   readonly survivor: RequestFate | undefined;
-  /** The result of the commands themselves, if the scene has no other news. */
-  readonly ownResult: Candidate;
 }
 
 const IMPORTANCE: readonly RequestGroup['status'][] = [
@@ -59,9 +54,6 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
   );
   const survivor = winner !== undefined && groups.length === 0 ? survivorOf(run, summary, winner) : undefined;
   const state = newsworthyState(run, outcome, winner);
-  // A snapshot is taken whether or not the leader can commit.
-  const onlyCompacts = summary.commands.every((step) => run.frame(step).facts.some(({ type }) => type === 'SnapshotTaken'));
-  const isServing = current !== undefined && (isServingState(state) || (onlyCompacts && summary.commands.length > 0));
   return {
     ...range,
     state,
@@ -70,16 +62,7 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
     deposed: deposedLeaders(range).at(-1),
     vacancy: outcome.state === undefined ? vacancyOf(run, summary) : undefined,
     survivor,
-    ownResult: isServing && groups.length === 0 && !hasOtherNews(run, summary) ? ownResultOf(range) : undefined,
   };
-}
-
-/** True if the scene has an election, a change of leader, a node that has returned or is new, or steady writes to report. */
-function hasOtherNews(run: NarratedRun, { from, to, leaders, campaigns, returns, steady }: Summary): boolean {
-  const hasElection = campaigns.length > 0 || leaders.some(({ frame, end }) => frame > from || end !== undefined);
-  const hasNewNode = run.frame(to).nodes.length > run.frame(from).nodes.length;
-  const hasSteadyWrites = steady !== undefined && (steady.acknowledged > 0 || steady.discarded.length > 0);
-  return hasElection || hasNewNode || hasSteadyWrites || returns.length > 0;
 }
 
 function newsworthyState(run: NarratedRun, { from, to, state }: Outcome, winner: Leadership | undefined): SettledState | undefined {

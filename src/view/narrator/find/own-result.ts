@@ -1,9 +1,9 @@
-/** Finds the result of a scene that has brought no new fault, no request and no election. That its leader has stayed is no news. */
+/** Finds what the commands of a scene have done by themselves, apart from requests and faults. */
 import type { Index } from '#raft';
 import { type Command, type CommandType, type EventKind, type FrameNumber, nodeIn, nodeOf } from '#sim';
 import type { NarratedRun } from '../../step/run.ts';
 import { accountsAround } from '../../summary/account.ts';
-import type { Candidate, Claim } from '../claims/claim.ts';
+import { type Candidate, type Claim, withRole } from '../claims/claim.ts';
 import { nodesOf } from '../claims/instances.ts';
 import type { GivenCommand } from '../range/command-scenes.ts';
 import { keyStepsBetween } from '../range/key-steps.ts';
@@ -19,8 +19,8 @@ const DELIVERIES: ReadonlySet<CommandType> = new Set(['deliver', 'deliver-all', 
 const AFTER_HEARTBEAT: readonly EventKind[] = ['term-commit', 'commit', 'repair', 'store', 'append', 'learn-commit'];
 
 export function ownResultOf(range: Range): Candidate {
-  const { run, from, summary } = range;
-  if (!isSound(range) || summary.faults.some(({ frame }) => frame > from)) return undefined;
+  const { run, summary } = range;
+  if (!isSound(range)) return undefined;
   const commands = summary.commands.flatMap((frame) => {
     const { event } = run.frame(frame);
     return event.type === 'command' ? { frame, command: event.command } : [];
@@ -30,9 +30,11 @@ export function ownResultOf(range: Range): Candidate {
   const endsRepair = step !== undefined && run.keyEvents().at(step)?.kind === 'repair' && summary.rejections.length > 0;
   const repair = isStaged(range) && repairsIn(range).length > 0 ? repairs(range) : undefined;
   const ofStep = step === undefined ? repair : stepClaim(range, step, commands);
+  // A node that has stopped itself may not have saved its snapshot.
+  if (ofStep?.role === 'own-effect') return ofStep.about?.nodes?.some((id) => nodeOf(range.frame.nodes, id)?.failure) ? undefined : ofStep;
   // A repeat that was not executed, or a new configuration, says more than the step at which its message arrived.
   const yields = ofStep?.type === 'step' && changesOf(range).some(({ isPoint, isMinor }) => isPoint && !isMinor);
-  return caughtUpNodes(range, commands) ?? (endsRepair ? repair : undefined) ?? (yields ? undefined : ofStep);
+  return withRole('own-result', caughtUpNodes(range, commands) ?? (endsRepair ? repair : undefined) ?? (yields ? undefined : ofStep));
 }
 
 /** Finds the running members that were behind, and have caught up. */
@@ -67,10 +69,11 @@ function stepClaim(range: Range, step: FrameNumber, commands: readonly GivenComm
     const nodes = nodesOf(
       commands.filter(({ frame }) => indexAt(frame) === index).map(({ frame }) => ({ node: nodeIn(run.frame(frame)) })),
     );
-    if (index !== undefined && nodes.length > 1) return { type: 'snapshots-taken', nodes, index, about: { nodes, step } };
-    if (index !== undefined) return { type: 'took-snapshot', node: event.node, index, about };
-    if (event.command.type === 'snapshot') return { type: 'step', step, part: 'so', about };
-    if ('peer' in event.command) return { type: 'probing', leader: event.command.node, node: event.command.peer, about };
+    const role = 'own-effect';
+    if (index !== undefined && nodes.length > 1) return { type: 'snapshots-taken', nodes, index, role, about: { nodes, step } };
+    if (index !== undefined) return { type: 'took-snapshot', node: event.node, index, role, about };
+    if (event.command.type === 'snapshot') return { type: 'step', step, part: 'so', role, about };
+    if ('peer' in event.command) return { type: 'probing', leader: event.command.node, node: event.command.peer, role, about };
   }
   return { type: 'step', step, part: 'headline', about, covers: key?.kind === 'repair' ? coverOfOverwrites(range) : [] };
 }

@@ -10,6 +10,7 @@ import type { Leadership } from '../../../summary/facts.ts';
 import { hasLostEntries } from '../../../text/claim-parts.ts';
 import type { Explanation } from '../../choose/choose.ts';
 import type { Claim } from '../../claims/claim.ts';
+import type { Role } from '../../claims/roles.ts';
 import { isStaged, repairs } from '../followers.ts';
 import { churnIn, impasseIn, reasonOfImpasse, threatToLeader } from '../liveness.ts';
 import type { RequestGroup, SceneScope } from '../news.ts';
@@ -49,15 +50,21 @@ export function explainScene(scope: SceneScope, headline: readonly Claim[], subj
   };
 }
 
+function isOwn({ role }: { readonly role?: Role | undefined }): boolean {
+  return role === 'own-result' || role === 'own-effect';
+}
+
 function groupOf({ groups }: SceneScope, { role, about }: Claim): RequestGroup | undefined {
   return role === 'kept-write' ? undefined : groups.find(({ latest }) => latest === about?.request);
 }
 
 /** Says why leaders do not last. A threat to one leader is a reason only under a headline about leaders. */
 function unrestReason(scope: SceneScope, { role }: Claim): Reason {
-  if (!isSound(scope) || role === 'own-result' || role === undefined) return undefined;
+  if (!isSound(scope) || isOwn({ role }) || role === undefined) return undefined;
   if (scope.scene?.isInterrupted) return role === 'many-leaders' ? churnIn(scope) : undefined;
-  const isAboutLeaders = ['takeover', 'many-leaders', 'leader', 'stayed', 'leader-with-writes', 'leaderless', 'state'].includes(role);
+  const isAboutLeaders = ['takeover', 'many-leaders', 'leader', 'stayed', 'leader-with-writes', 'leaderless', 'stuck', 'state'].includes(
+    role,
+  );
   const churn = isAboutLeaders || role === 'step-down' || scope.summary.leaders.length > MANY ? churnIn(scope) : undefined;
   return churn ?? (isAboutLeaders ? threatToLeader(scope) : undefined);
 }
@@ -65,7 +72,7 @@ function unrestReason(scope: SceneScope, { role }: Claim): Reason {
 function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim): Reason {
   const group = groupOf(scope, subject);
   if (group !== undefined) return requestReason(scope, group);
-  if (subject.role === 'own-result') return ownResultReason(scope, subject);
+  if (isOwn(subject)) return ownResultReason(scope, subject);
   if (subject.type === 'catch-up') return catchUpReason(scope, subject.way);
   if (subject.type === 'not-members') return rule('joins-by-change');
   switch (subject.role) {
@@ -90,6 +97,7 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
       return steadyWritesReason(scope);
     case 'leader-with-writes':
     case 'leaderless':
+    case 'stuck':
     case 'state':
       return stateReason(scope);
     case undefined:
