@@ -74,6 +74,7 @@ async function exportSvg(cluster: ClusterPage, picture?: string): Promise<{ read
 
 const EACH_VIEW = [
   { view: 'cluster', fragment: '#figure-8?step=150', theme: 'dark', part: '[data-mark="node"][data-node="5"]' },
+  { view: 'cluster', fragment: '#three-sites?step=70', theme: 'light', part: '[data-site="West"]' },
   { view: 'logs', fragment: '#figure-7?step=300', theme: 'light', part: '[data-of="2"]' },
   { view: 'etcd', fragment: '#etcd-move-leader?step=300', theme: 'light', part: 'pre' },
   { view: 'regions', fragment: '#machine-gone?step=300', theme: 'light', part: '[data-part="main-view"] button' },

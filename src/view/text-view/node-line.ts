@@ -1,5 +1,5 @@
 /** One node as text: its part, its term and vote, its log, its timer, its disk, and what it believes of others. */
-import { type ClusterSetup, entryAt, lastIndexOf, type NodeView, type VirtualTime } from '#sim';
+import { type ClusterSetup, entryAt, lastIndexOf, type NodeView, siteOf, type VirtualTime } from '#sim';
 import { timerMillis } from '../frame/election.ts';
 import { roleOf } from '../frame/looks.ts';
 import { troubleWord } from '../inspector/trouble.ts';
@@ -15,7 +15,14 @@ export function nodeLine(node: NodeView, now: VirtualTime, setup: ClusterSetup, 
   const { screen, textView: words } = text;
   const role = screen.role[roleOf(node)];
   const trouble = troubleWord(text, node, setup);
-  const parts = [screen.node(node.id), role, ...(node.paused ? [screen.frozen] : []), ...(trouble === undefined ? [] : [trouble])];
+  const site = siteOf(setup, node.id);
+  const parts = [
+    screen.node(node.id),
+    ...(site ? [text.sites.inSite(site.name)] : []),
+    role,
+    ...(node.paused ? [screen.frozen] : []),
+    ...(trouble === undefined ? [] : [trouble]),
+  ];
   if (setup.logs !== undefined) return memberLine(node, setup.logs, text);
   const told = node.health === 'up' ? [...standing(node, words), ...timer(node, now, setup, words)] : [];
   return { text: parts.join(', '), lines: [...told, logLine(node, text), ...disk(node, now, text), ...beliefs(node, setup, text)] };

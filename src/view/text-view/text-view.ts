@@ -16,6 +16,7 @@ import { propertyLabel } from '../step/harm.ts';
 import { markTexts } from '../step/mark.ts';
 import { linesOf, type Step } from '../step/step.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { exactMilliseconds } from '../text/duration.ts';
 import { drawnNodeLine, nodeLine } from './node-line.ts';
 
 export interface TextLine {
@@ -70,6 +71,7 @@ export function pictureText(scene: TextScene, withLogs: boolean): string {
     ...frame.nodes.map((node) => drawnNodeLine(node, now, setup, text, withLogs)),
     ...(frame.flights.length === 0 ? [] : messages(scene)),
     ...faults(scene, []),
+    ...roundTrips(setup, text),
     ...steadyWrites(scene),
   ];
   return [...markTexts(step.marks, text), ...lines.map(flatten)].join('\n');
@@ -143,7 +145,13 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
     return line(reason === undefined ? outcome : text.screen.sentences([text.tips.sentence(outcome), reason]));
   };
   const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map(sideLine);
-  return [...sides, ...faults({ frame, setup, text }, isWhole ? [] : groups)];
+  return [...sides, ...faults({ frame, setup, text }, isWhole ? [] : groups), ...roundTrips(setup, text)];
+}
+
+function roundTrips(setup: ClusterSetup, { sites, textView: words }: Catalogue): readonly TextLine[] {
+  return (setup.roundTrips?.between ?? []).map(([one, other, time]) =>
+    line(words.roundTrip(sites.roundTrip(one, other), exactMilliseconds(time))),
+  );
 }
 
 /** As on the stage, the sides of a partition stand for the cuts between them. A side that is one of the `listed` groups is left out. */

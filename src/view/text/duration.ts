@@ -11,6 +11,11 @@ export function milliseconds(time: VirtualTime): string {
   return `${(Math.round(time / unit) * unit) / 1_000} ms`;
 }
 
+/** For a time that the user has set. */
+export function exactMilliseconds(time: VirtualTime): string {
+  return `${time / 1_000} ms`;
+}
+
 export function isInSeconds(time: VirtualTime): boolean {
   return time >= 999_500;
 }

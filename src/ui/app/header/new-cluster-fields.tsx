@@ -226,7 +226,7 @@ function EtcdFields({ chosen: { quotaBytes, compactionRetention, compactionRevis
   );
 }
 
-function Times({ chosen: { tick, electionTick, heartbeatTick, latency }, choose }: FieldsProps) {
+function Times({ chosen: { tick, electionTick, heartbeatTick, latency, sites }, choose }: FieldsProps) {
   const { newCluster: words } = useText();
   const millis = (ticks: number) => (ticks * tick) / 1_000;
   const [election, heartbeat] = [millis(electionTick), millis(heartbeatTick)];
@@ -247,14 +247,16 @@ function Times({ chosen: { tick, electionTick, heartbeatTick, latency }, choose 
         high={MOST_TIMEOUT}
         onChange={(time) => choose({ tick: TICK, electionTick: election, heartbeatTick: time })}
       />
-      <Count
-        label={words.latency}
-        hint={words.latencyMeans}
-        value={latency / 1_000}
-        high={MOST_LATENCY}
-        decimals={3}
-        onChange={(time) => choose({ latency: Math.round(time * 1_000) })}
-      />
+      {sites === undefined && (
+        <Count
+          label={words.latency}
+          hint={words.latencyMeans}
+          value={latency / 1_000}
+          high={MOST_LATENCY}
+          decimals={3}
+          onChange={(time) => choose({ latency: Math.round(time * 1_000) })}
+        />
+      )}
     </>
   );
 }

@@ -37,7 +37,11 @@ export function lazyFrom<Props extends object>(part: Part<ComponentType<Props>>,
 
 /** Code that comes later; undefined until it is here, and while it is not wanted. */
 export function lazyCode<Code>(load: () => Promise<Code>): (isWanted: boolean) => Code | undefined {
-  const part = partOf(load);
+  return lazyCodeFrom(partOf(load));
+}
+
+/** Like `lazyCode`, for a caller that also fetches the part itself. */
+export function lazyCodeFrom<Code>(part: Part<Code>): (isWanted: boolean) => Code | undefined {
   return function useCode(isWanted) {
     const state = useSyncExternalStore(part.subscribe, part.state);
     useEffect(() => {

@@ -24,6 +24,7 @@ import type { Picture } from '../../pictures/picture.ts';
 import { stagePicture } from '../../pictures/stage-picture.ts';
 import { pictureStamp } from '../../pictures/stamp.ts';
 import { SessionContext, useFrame, useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { loadPictureParts } from '../../stage/picture-parts.ts';
 import { useDiagramDrawing } from '../../stage/space-time/use-drawing.ts';
 import { Stage } from '../../stage/stage.tsx';
 import { useChartLines } from '../../stage/status/status-strip.tsx';
@@ -93,6 +94,7 @@ export function useOwnSession(opening: Opening | undefined): Session | undefined
     let isWanted = true;
     void session
       .openScenario(opening.scenario, opening.frame, { addsBrowserEntry: false, versus: opening.versus })
+      .then(() => loadPictureParts(opening.scenario))
       .then(() => isWanted && setOpened({ opening, session }));
     return () => {
       isWanted = false;

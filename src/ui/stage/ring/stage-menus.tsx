@@ -1,6 +1,6 @@
 /**
- * Shows the bar of actions beside the selection, and opens the menu of a node, a message or a link:
- * by the context menu (mouse, Shift+F10, the menu key), a long press, or, for a link, Enter.
+ * Shows the bar of actions beside the selection, and opens the menu of a node, a message, a link or a site:
+ * by the context menu (mouse, Shift+F10, the menu key), a long press, Enter for a link or a site, or a click for a site.
  * It listens to the stage around it, so that nodes and links need not know of it.
  */
 
@@ -62,7 +62,12 @@ export function StageMenus() {
     <span ref={anchor}>
       {bar !== undefined && <ActionBar key={JSON.stringify(bar.on)} {...bar} onMore={open} onClose={closeBar} />}
       {place !== undefined && (
-        <StageMenu key={`${place.x} ${place.y}`} place={place} onClose={() => openMenu.set(session, { place: undefined })} />
+        <StageMenu
+          key={`${place.x} ${place.y} ${place.on.type}`}
+          place={place}
+          onOpen={open}
+          onClose={() => openMenu.set(session, { place: undefined })}
+        />
       )}
     </span>
   );
@@ -79,21 +84,27 @@ function listen(stage: HTMLElement, open: (place: MenuPlace) => void): () => voi
   const stop = new AbortController();
   const on = <K extends keyof HTMLElementEventMap>(type: K, listener: (event: HTMLElementEventMap[K]) => void) =>
     stage.addEventListener(type, listener, { signal: stop.signal });
-  const openAt = (event: Event, x: number, y: number, only?: 'link') => {
+  const openAt = (event: Event, x: number, y: number, only?: readonly MenuPlace['on']['type'][]) => {
     const place = placeOf(event.target, x, y);
-    if (place === undefined || (only !== undefined && place.on.type !== only)) return false;
+    if (place === undefined || (only !== undefined && !only.includes(place.on.type))) return false;
     event.preventDefault();
     open(place);
     return true;
   };
   on('contextmenu', (event) => void openAt(event, event.clientX, event.clientY));
 
+  on('click', (event) => void openAt(event, event.clientX, event.clientY, ['site']));
   on('keydown', (event) => {
     const menuKey = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
-    if (!menuKey && event.key !== 'Enter') return;
+    if (!menuKey && event.key !== 'Enter' && event.key !== ' ') return;
     const box = event.target instanceof Element ? event.target.getBoundingClientRect() : undefined;
     if (box === undefined) return;
-    const opened = openAt(event, box.x + box.width / 2, box.y + box.height / 2, menuKey ? undefined : 'link');
+    const opened = openAt(
+      event,
+      box.x + box.width / 2,
+      box.y + box.height / 2,
+      menuKey ? undefined : event.key === ' ' ? ['site'] : ['link', 'site'],
+    );
     if (opened) event.stopPropagation();
   });
   onLongPress(on, openAt);
@@ -129,9 +140,10 @@ function onLongPress(on: On, openAt: (event: Event, x: number, y: number) => boo
 
 function placeOf(target: EventTarget | null, x: number, y: number): MenuPlace | undefined {
   if (!(target instanceof Element)) return undefined;
-  const origin = target.closest<SVGElement>('[data-node], [data-link], [data-message]');
-  const { node, link, message } = origin?.dataset ?? {};
+  const origin = target.closest<SVGElement>('[data-node], [data-link], [data-message], [data-site]');
+  const { node, link, message, site } = origin?.dataset ?? {};
   if (origin === null) return undefined;
+  if (site !== undefined) return { on: { type: 'site', name: site }, x, y, origin };
   if (node !== undefined) return { on: { type: 'node', node: Number(node) }, x, y, origin };
   if (message !== undefined) return { on: { type: 'message', message: Number(message) }, x, y, origin };
   const [a, b] = (link ?? '').split('-').map(Number);

@@ -1,19 +1,21 @@
 /** The strip above the picture, which charts the steady writes and says that random faults are on. */
+
 import type { ReactNode } from 'react';
 import type { FrameNumber } from '#sim';
-import { lazy, lazyCode } from '../../controls/loading/lazy.ts';
+import { lazyCode, lazyFrom } from '../../controls/loading/lazy.ts';
 import { Throttled, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
+import { CHART_PART, hasSteadyWrites } from '../picture-parts.ts';
 import { useHasRandomFaults } from './random-faults.tsx';
 import styles from './status-strip.module.css';
 
-const WritesChart = lazy(async () => (await import('./writes-chart.tsx')).WritesChart);
+const WritesChart = lazyFrom(CHART_PART, 'place');
 const useChartCode = lazyCode(() => import('#view/writes-chart'));
 
 /** The answer holds for the whole scenario, so that the picture stays in place while the user steps. */
 export function useHasSteadyWrites(): boolean {
   const session = useSession();
-  return useSessionState(() => session.scenario().acts.some(({ command }) => command.type === 'write-every'));
+  return useSessionState(() => hasSteadyWrites(session.scenario()));
 }
 
 /** Without `hasPlot`, the strip keeps only its heading. It does so too in a stage that is too low. */

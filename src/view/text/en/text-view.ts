@@ -13,6 +13,7 @@ export const TEXT_VIEW_EN = {
     calls: 'Clients',
     safety: 'Properties',
   },
+  roundTrip: (pair: string, time: string) => `${pair}: ${time}`,
   nobodyLeads: 'No leader.',
   leads: (id: NodeId, term: Term): string => `Node ${id} is the leader of term ${term}.`,
   region: (region: number, leader: NodeId, term: Term): string =>

@@ -15,6 +15,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
     calls: '客户端',
     safety: '性质',
   },
+  roundTrip: (pair, time) => `${pair}：${time}`,
   nobodyLeads: '没有领导者。',
   leads: (id, term) => `节点 ${id} 是任期 ${term} 的领导者。`,
   region: (region, leader, term) =>

@@ -10,6 +10,10 @@ const sentence =
     `S${sites(names).slice(1)} ${names.length === 1 ? one : many}.`;
 
 export const SITES_EN = {
+  site: (name: string): string => `Site ${name}`,
+  inSite: (name: string): string => `site ${name}`,
+  roundTrip: (one: string, other: string): string => `Round trip ${one} ⇄ ${other}`,
+  inside: 'Round trip within a site',
   command: {
     crash: (names: Names): string => `Crash ${sites(names)}`,
     restart: (names: Names): string => `Restart ${sites(names)}`,

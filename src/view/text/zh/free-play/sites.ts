@@ -5,6 +5,10 @@ import type { SITES_EN } from '../../en/free-play/sites.ts';
 export const sites = (names: readonly string[]): string => `站点 ${names.join('、')}`;
 
 export const SITES_ZH: Words<typeof SITES_EN> = {
+  site: (name) => `站点 ${name}`,
+  inSite: (name) => `站点 ${name}`,
+  roundTrip: (one, other) => `${one} ⇄ ${other} 往返`,
+  inside: '站点内部往返',
   command: {
     crash: (names) => `使${sites(names)} 宕机`,
     restart: (names) => `重启${sites(names)}`,
