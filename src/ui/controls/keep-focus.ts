@@ -10,8 +10,8 @@ const FOCUSABLE = 'button:enabled, a[href], input:enabled, select:enabled, texta
 /** These buttons change the run at once, so a repeated Enter must not find the focus on one. */
 const COMMAND = '[data-act]';
 
-/** Milliseconds after a key at which the focus is checked. A command or a screen may take a while to appear. */
-const CHECKS = [0, 150, 500, 1_500];
+/** Milliseconds after a key at which the focus is checked. A command or a screen may take a while to appear, and the search's index longer. */
+const CHECKS = [0, 150, 500, 1_500, 3_000, 5_000, 10_000];
 
 export function useKeepFocus(): void {
   useEffect(() => {
