@@ -201,7 +201,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     await new ClusterPage(page).open(DISCARDED_WRITE, 'learn');
     await expect(narration(page).getByRole('heading')).toHaveText('n=5 is discarded.');
     await expect(page.locator('[data-of="4"] [data-lost="6"]').getByText('n=5')).toBeInViewport({ ratio: 1 });
-    await expect(page.locator('[data-of="4"] [data-index="5"][role="gridcell"]')).toHaveAttribute('data-folded', 'true');
+    await expect(page.locator('[data-of="4"] [data-index="5"][role="gridcell"]')).toHaveAttribute('data-folded', `${viewport === PHONE}`);
     await expectWholeLogs(page);
   });
 }
