@@ -1,9 +1,12 @@
 /** The texts that the editors of lessons and scenario files have stored. */
+
 import { vi } from 'vitest';
 import { ownText } from '#features/export/ui/own-text.ts';
 import { LESSON_DRAFT } from '#page/work/lesson-copies.ts';
+import { SAMPLE, sheetOf } from '#testkit/features/homework/core/homework';
 import { FakeStorage } from '#testkit/page/storage';
 import { placesAtLastScene } from '#testkit/ui/course/lesson/lesson-of-link';
+import { withoutAnswers } from '#ui/course/lesson/without-answers.ts';
 import { golden, testFormats } from './released.testkit.ts';
 
 const KEPT_SLIDES = JSON.parse(golden('kept-slides-1.10.0.json'));
@@ -21,6 +24,14 @@ testFormats([
     format: 'slide of a timed comparison whose scene is one step after the end, shows its outcomes',
     open: () => hashesAtLastScene(sourceIn(KEPT_SLIDES['all-down'])),
     means: [7_682_159_960_611_901, 436_231_901_282_912],
+  },
+  {
+    format: '`ask with text`, which keeps a scene’s text beside a question without its answer',
+    async open() {
+      const [task] = (await sheetOf({ ...SAMPLE, items: [{ type: 'lesson', source: golden('ask-with-text.raft') }] })).tasks;
+      return withoutAnswers(task.steps).scenes[task.position].note;
+    },
+    means: 'No node has voted yet.',
   },
   {
     format: 'text of the scenario editor, with its comment and its error',

@@ -66,4 +66,15 @@ testFormats([
     open: () => rowsIn('grading-confirmed-files.json'),
     means: { stored: ['1001 Ann Lee 2', '1002 Sunny 1', '1003 Sunny 0'], otherwise: ['1001 Ann Lee 2'] },
   },
+  {
+    format: 'stored grading, version 2, in which a reworded question with a new key counts as the same',
+    async open() {
+      const { kept, received, choices } = openGrading('grading-same-question.json');
+      const sheet = await sheetOf(kept);
+      const entries = await Promise.all(received.map((each) => entryOf(sheet, each)));
+      const scoresFor = (decisions) => outcomeOf(sheet, received, entries, decisions).book.results.map(({ score }) => score);
+      return { stored: scoresFor(choices), otherwise: scoresFor({}) };
+    },
+    means: { stored: [1, 0], otherwise: [0, 0] },
+  },
 ]);
