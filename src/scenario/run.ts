@@ -1,9 +1,10 @@
 /** From a scenario to its frames. */
-import type { ProgramLoader } from '#node';
-import type { Frame, FrameNumber, LocalRunOptions, RunOptions } from '#sim';
+import type { Frame, FrameNumber, LocalRunOptions } from '#sim';
 import { LocalRun } from '#sim';
 import { framesOfActs } from './frames-of-acts.ts';
 import type { Scenario } from './scenario.ts';
+
+export { loadRunOptions } from './run-options.ts';
 
 export interface ScenarioRun {
   /** Frame n stands at place n; fewer than asked for if no event was pending, or if too many messages were in flight. */
@@ -11,11 +12,6 @@ export interface ScenarioRun {
   readonly last: Frame;
   /** Everything that each machine was asked, in order: what brings up a worker in the same state. */
   readonly journals: LocalRun['journals'];
-}
-
-/** Returns the options that a scenario or a scenario file needs. Calls `loadProgram` only if its cluster runs etcd or a Raft program. */
-export async function loadRunOptions({ cluster }: Pick<Scenario, 'cluster'>, loadProgram: ProgramLoader): Promise<RunOptions> {
-  return cluster.etcd || cluster.algorithm !== undefined ? { program: await loadProgram(cluster) } : {};
 }
 
 /**

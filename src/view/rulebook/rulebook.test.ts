@@ -3,9 +3,10 @@ import { ALL_RULES, BREAK_IDS, BREAKS } from '#raft';
 import { DEFAULT_SETUP } from '#sim';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
+import { brokenText } from './broken-text.ts';
 import { bugReports } from './bug-reports.ts';
 import { eventRate, hitName, nextText } from './counterexample.ts';
-import { brokenText, RULEBOOK, stampOf, switchBreak, upTo, withBrokenRules } from './rulebook.ts';
+import { RULEBOOK, stampOf, switchBreak, upTo, withBrokenRules } from './rulebook.ts';
 
 const entries = RULEBOOK.flatMap((group) => group.entries);
 

@@ -5,6 +5,7 @@ import { BREAKS } from '#raft';
 import type { ClusterSetup, FrameNumber } from '#sim';
 import { lastAtMost } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
+import { brokenText } from './broken-text.ts';
 import type { Reference } from './references.ts';
 import { RULE_REFERENCES } from './references.ts';
 
@@ -116,11 +117,6 @@ export function switchBreak(broken: readonly BreakId[], id: BreakId, on: boolean
 export function withBrokenRules(cluster: ClusterSetup, brokenRules: readonly BreakId[]): ClusterSetup {
   const leaseReads = cluster.leaseReads && (cluster.checkQuorum || brokenRules.includes('M23'));
   return { ...cluster, leaseReads, brokenRules };
-}
-
-/** Names broken rules by their faulty behaviour, for a banner and for a picture. A rule's title would state the correct behaviour. */
-export function brokenText({ rulebook }: Catalogue, broken: readonly BreakId[]): string {
-  return broken.map((id) => rulebook.break[id].does).join('; ');
 }
 
 /** Returns the titles of the rules that these forms break. */
