@@ -63,3 +63,14 @@ test('carried-over fields and session state survive another run, and subscribers
   expect([options.get(session), heartbeats.get(session)]).toEqual([{ zoom: 1, seenIn: 'figure-8' }, { shown: true }]);
   expect(listener).toHaveBeenCalledOnce();
 });
+
+test('a change that leaves every field as it is calls no listener', async () => {
+  const { session } = await zoomedSession();
+  const listener = vi.fn();
+  zoom.subscribe(session, listener);
+  zoom.set(session, { factor: 2 });
+  zoom.set(session, ({ factor }) => ({ factor }));
+  expect(listener).not.toHaveBeenCalled();
+  zoom.set(session, { factor: 3 });
+  expect(listener).toHaveBeenCalledOnce();
+});

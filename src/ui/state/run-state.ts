@@ -5,7 +5,7 @@ import { useSession } from './context/use-session.ts';
 
 interface SessionScoped<State> {
   get(session: Session): State;
-  /** Merges the change into the state. */
+  /** Merges the change into the state. If every field keeps its value, no listener is called and nothing renders again. */
   set(session: Session, change: Partial<State> | ((state: State) => Partial<State>)): void;
   /** Returns a function that unsubscribes. */
   subscribe(session: Session, listener: () => void): () => void;
@@ -40,7 +40,7 @@ export function sessionState<State extends object>(initial: State): SessionScope
   return perSession(() => createStore(() => initial));
 }
 
-function perSession<State>(create: (session: Session) => StoreApi<State>): SessionScoped<State> {
+function perSession<State extends object>(create: (session: Session) => StoreApi<State>): SessionScoped<State> {
   const stores = new WeakMap<Session, StoreApi<State>>();
   const storeOf = (session: Session): StoreApi<State> => {
     const store = stores.get(session) ?? create(session);
@@ -49,7 +49,11 @@ function perSession<State>(create: (session: Session) => StoreApi<State>): Sessi
   };
   return {
     get: (session) => storeOf(session).getState(),
-    set: (session, change) => storeOf(session).setState(change),
+    set: (session, change) =>
+      storeOf(session).setState((state) => {
+        const fields = typeof change === 'function' ? change(state) : change;
+        return (Object.keys(fields) as (keyof State)[]).every((key) => Object.is(fields[key], state[key])) ? state : fields;
+      }),
     subscribe: (session, listener) => storeOf(session).subscribe(listener),
     useValue: <Selected = State>(selector = (state: State) => state as unknown as Selected) => useStore(storeOf(useSession()), selector),
   };
