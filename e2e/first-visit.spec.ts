@@ -77,12 +77,23 @@ test('before its scripts arrive, a link shows the header’s frame in the chosen
   }
 });
 
-test('a link requests no font before its scripts have arrived', async ({ page }) => {
+test('no font is requested before the scripts have arrived', async ({ page }) => {
+  await page.route('**/assets/*.js', (route) => route.abort());
+  for (const address of ['./', './?lang=en#leader-crash']) {
+    await page.goto(address);
+    await expect(page.locator('#first-frame svg')).toBeVisible();
+    const statuses = await page.evaluate(() => [...document.fonts].map(({ status }) => status));
+    expect(new Set(statuses)).toEqual(new Set(['unloaded']));
+  }
+});
+
+test('a page whose scripts do not arrive explains itself, but only after a delay', async ({ page }) => {
   await page.route('**/assets/*.js', (route) => route.abort());
   await page.goto('./#leader-crash');
-  await expect(page.locator('#first-frame svg')).toBeVisible();
-  const statuses = await page.evaluate(() => [...document.fonts].map(({ status }) => status));
-  expect(new Set(statuses)).toEqual(new Set(['unloaded']));
+  const help = page.getByText('Flotilla has not started.');
+  await expect(help).toBeHidden();
+  await page.locator('#start-help').evaluate((element) => element.getAnimations()[0].finish());
+  await expect(help).toBeVisible();
 });
 
 /** All sentences that the story has told. */

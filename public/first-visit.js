@@ -25,7 +25,7 @@ try {
 
 // A link needs these files, which the first script would otherwise request only after it has run.
 if (location.hash !== '' && document.currentScript?.dataset.links) {
-  const { links, packed, reader, presets, views } = document.currentScript.dataset;
+  const { links, packed, reader, presets } = document.currentScript.dataset;
   const preloadScript = (file) =>
     document.head.appendChild(
       Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href: `./assets/${file}` }),
@@ -36,7 +36,4 @@ if (location.hash !== '' && document.currentScript?.dataset.links) {
   const needsReader = /^#lesson\/|[?&;](seed|lesson)=/.test(location.hash);
   const codec = needsReader ? reader : isPacked ? packed : links;
   for (const file of [...codec.split(' '), ...preset]) preloadScript(file);
-  // Fonts would take bandwidth from the scripts, and can arrive while those run. The views are the largest script.
-  document.documentElement.dataset.preloadsFonts = '';
-  preloadScript(views).addEventListener('load', () => Promise.allSettled(Array.from(document.fonts, (font) => font.load())));
 }

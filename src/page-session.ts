@@ -31,6 +31,8 @@ function openSessionAt(address: RunAddress): Session {
 
 function startPage(): PageStart {
   trustOwnScripts();
+  // Any sooner, the fonts would take bandwidth from this script. Any later, the first picture would be drawn without them.
+  void Promise.allSettled(Array.from(document.fonts, (font) => font.load()));
   const app = requestedApp();
   if (app !== undefined) return { app };
   const address = startRouter(SCREENS);

@@ -3,7 +3,7 @@
  * they load, and not on the page's thread when they run (https://v8.dev/blog/explicit-compile-hints).
  */
 import type { Plugin } from 'vite';
-import { ENGINE, VIEWS } from './chunk-groups.ts';
+import { firstChunks, TEXT } from './chunk-groups.ts';
 
 /** Counts only as the very first line. */
 const HINT = '//# allFunctionsCalledOnLoad\n';
@@ -15,8 +15,8 @@ export function compiledAhead(): Plugin {
     generateBundle: {
       order: 'post',
       handler(_options, files) {
-        for (const file of Object.values(files)) {
-          if (file.type !== 'chunk' || !(file.isEntry || [ENGINE, VIEWS].includes(file.name))) continue;
+        const chunks = Object.values(files).filter((file) => file.type === 'chunk');
+        for (const file of firstChunks(chunks).filter(({ name }) => name !== TEXT)) {
           file.code = HINT + file.code;
           const map = files[`${file.fileName}.map`];
           if (map?.type === 'asset') map.source = String(map.source).replace('"mappings":"', '"mappings":";');

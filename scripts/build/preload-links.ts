@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
-import { ENGINE, VIEWS } from './chunk-groups.ts';
+import { ENGINE, firstChunks, withImports } from './chunk-groups.ts';
 
 export function preloadLinks(): Plugin {
   // The script must match the page's attributes, so the page loads a copy with a hashed name. Cached older pages still load the original.
@@ -23,8 +23,8 @@ export function preloadLinks(): Plugin {
           packed: filesFor(chunks, /\/keep\/(link-codec|packed-links)\.ts$/),
           reader: filesFor(chunks, /\/keep\/(link-codec|packed-links|scenario-files)\.ts$/),
           presets: filesFor(chunks, /\.raft\?raw&played$/),
-          views: [chunkNamed(chunks, VIEWS).fileName],
         };
+        checkFirstChunks(chunks);
         const attributes = Object.entries(lists).map(([name, files]) => `data-${name}="${files.map((file) => basename(file)).join(' ')}"`);
         // A policy in a meta element stops the preload scanner, so files named after the blocking script would wait for it.
         const [first = ''] = /<script type="module".*?<\/script>(?:\s*<link rel="modulepreload".*?>)*/.exec(html) ?? [];
@@ -33,7 +33,7 @@ export function preloadLinks(): Plugin {
         const early = [
           `<link rel="preload" as="script" href="./${fileName}">`,
           `<link rel="preload" as="style" crossorigin href="${styles}">`,
-          withEngineFirst(first, chunks),
+          ...scriptTags(chunks),
         ].join('\n    ');
         return html
           .replace(first, '')
@@ -49,28 +49,32 @@ function chunkNamed(chunks: readonly Rolldown.OutputChunk[], name: string): Roll
   return chunk;
 }
 
-/** Makes the engine a script of its own, which the browser runs without waiting for the views. */
-function withEngineFirst(tags: string, chunks: readonly Rolldown.OutputChunk[]): string {
+/** Throws if an import has put code in front of a link's picture that is meant to come later. */
+function checkFirstChunks(chunks: readonly Rolldown.OutputChunk[]): void {
+  const find = (among: readonly Rolldown.OutputChunk[], pattern: RegExp): string | undefined =>
+    among.flatMap(({ moduleIds }) => moduleIds).find((id) => pattern.test(id));
+  const opening = chunks.filter(({ name }) => [ENGINE, 'links', 'packed-links'].includes(name));
+  const view = find(withImports(chunks, opening), /\/src\/view\/|\.tsx$|\/react-dom\//);
+  if (view !== undefined) throw new Error(`The code that opens a link must not import ${view}, because the link would wait for it.`);
+  const multiRaft = find(firstChunks(chunks), /\/src\/(sim\/world|node\/local-host)\.ts$/);
+  if (multiRaft !== undefined) throw new Error(`The first page must not use ${multiRaft}, which brings all of Multi-Raft with it.`);
+}
+
+/** The engine comes first, as a script of its own that runs without the views. The largest of the other files takes longest, and follows. */
+function scriptTags(chunks: readonly Rolldown.OutputChunk[]): readonly string[] {
   const engine = chunkNamed(chunks, ENGINE);
-  const view = engine.moduleIds.find((id) => /\/src\/view\/|\.tsx$|\/react-dom\//.test(id));
-  if (view !== undefined) throw new Error(`src/page-session.ts must not import ${view}, because a link would wait for it.`);
-  const otherTags = tags.split(/\n\s*/).filter((tag) => !tag.includes(engine.fileName));
-  return [`<script type="module" crossorigin src="./${engine.fileName}"></script>`, ...otherTags].join('\n    ');
+  const largestFirst = firstChunks(chunks).toSorted((a, b) => b.code.length - a.code.length);
+  return [...new Set([...withImports(chunks, [engine]), ...largestFirst])].map((chunk) =>
+    chunk === engine || chunk.isEntry
+      ? `<script type="module" crossorigin src="./${chunk.fileName}"></script>`
+      : `<link rel="modulepreload" crossorigin href="./${chunk.fileName}">`,
+  );
 }
 
 /** Returns the files of the matching modules and of their imports, without those that every page loads. */
 function filesFor(chunks: readonly Rolldown.OutputChunk[], modules: RegExp): readonly string[] {
   const matching = chunks.filter(({ moduleIds, facadeModuleId }) => [facadeModuleId ?? '', ...moduleIds].some((id) => modules.test(id)));
   if (matching.length === 0) throw new Error(`The build has no module that matches ${modules}.`);
-  const initial = withImports(
-    chunks,
-    chunks.filter(({ isEntry }) => isEntry),
-  );
-  return withImports(chunks, matching).filter((file) => !initial.includes(file));
-}
-
-function withImports(chunks: readonly Rolldown.OutputChunk[], roots: readonly Rolldown.OutputChunk[]): readonly string[] {
-  const needed = new Set(roots);
-  for (const { imports } of needed) for (const chunk of chunks) if (imports.includes(chunk.fileName)) needed.add(chunk);
-  return [...needed].map(({ fileName }) => fileName);
+  const initial = firstChunks(chunks);
+  return withImports(chunks, matching).flatMap((chunk) => (initial.includes(chunk) ? [] : [chunk.fileName]));
 }
