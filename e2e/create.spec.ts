@@ -149,7 +149,6 @@ test('a file with a question opens as a lesson, is presented with voting cards, 
   await letFall(page, 'quiz.raft', `scenario: Quiz\nsteps:\n${question}  when leader: scene "Elected"\n`);
   await expect(lessonArea(page)).toContainText('How many leaders?');
   await header(page).share.click();
-  await page.getByText('More options').click();
   await button(page, 'Embed').click();
   const [, embed = ''] = /src="(.*?)"/.exec(await dialogs(page).embedCode.inputValue()) ?? [];
   await page.keyboard.press('Escape');

@@ -56,6 +56,8 @@ test('a QR code, the browser’s own sheet, a file that opens again, and HTML fo
   const html = await dialogs(menu).embedCode.inputValue();
   expect(html).toMatch(/^<iframe src="http:\/\/[^"]*\?embed=1&amp;controls=[^"]*#leader-crash\?step=30"/);
   expect(html).toContain('sandbox="allow-scripts allow-same-origin');
+  await menu.getByRole('button', { name: 'Link', exact: true }).click();
+  await menu.getByText('More options').click();
   const saved = page.waitForEvent('download');
   await menu.getByRole('button', { name: 'Save as a file' }).click();
   const file = await (await saved).path();

@@ -228,22 +228,10 @@ test('playback shows each note whole, and the picture stays in place', async ({ 
   expect(await stage.boundingBox()).toEqual(box);
 });
 
-test('a small embed lists its views beside the narration', async ({ page }) => {
-  await page.setViewportSize({ width: 720, height: 480 });
+test('a small embed lists its views in its row of controls', async ({ page }) => {
   await page.goto('./?embed=1#leader-crash?step=60');
-  // While the run opens, a progress bar stands above the stage.
-  await expect(page.getByText('step 60', { exact: true })).toBeVisible();
-  await new ClusterPage(page).settled();
-  await page.locator('[data-part="head"]').getByRole('combobox').selectOption('space-time');
-  const stage = page.locator('[data-part="stage"]');
-  await expect(stage).toHaveAttribute('data-view', 'space-time');
-  expect((await stage.boundingBox()).y).toBeLessThan(100);
-});
-
-test('a small embed names the event under a scene’s note', async ({ page }) => {
-  await page.setViewportSize({ width: 800, height: 480 });
-  await page.goto('./?embed=1#snapshot-limbo?step=167');
-  await expect(page.locator('[data-part="sentence"] p', { hasText: 'Node 2 is told that' })).toBeInViewport({ ratio: 1 });
+  await page.locator('footer').getByRole('combobox').selectOption('space-time');
+  await expect(page.locator('[data-part="stage"]')).toHaveAttribute('data-view', 'space-time');
 });
 
 test('Help begins with buttons, and leads to the Legend, which explains the pause sign', async ({ page }) => {

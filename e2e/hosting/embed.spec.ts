@@ -47,6 +47,7 @@ test('the example page moves the run in it and hears what happens', async ({ pag
   await expect(page.getByRole('status')).not.toBeEmpty();
   await page.getByRole('button', { name: 'Go to step 60' }).click();
   await expect(shown(page)).toHaveAttribute('data-frame', '60');
+  await page.getByText('The events that the figure has sent').click();
   await expect(page.getByRole('listitem').filter({ hasText: '"step":60' }).first()).toBeVisible();
   await transport(page).play.click();
   await expect(transport(inside(page)).pause).toBeVisible();

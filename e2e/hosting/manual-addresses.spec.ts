@@ -27,7 +27,8 @@ const PROMISES = {
       .locator('[data-frame="120"]')
       .getByRole('tabpanel', { name: 'Inspector' })
       .getByRole('heading', { name: /^Node \d/ }),
-  '?embed=1&controls=step,scrub,play#leader-crash?step=30': (page: Page) => page.locator('[data-frame="30"]').getByRole('slider'),
+  '?embed=1&controls=step,scrub,play,act&views=off#leader-crash?step=30': (page: Page) =>
+    page.locator('[data-frame="30"]').getByRole('slider'),
   '#?screen=code': editor('Begin here'),
   '#?screen=code&exercise=two-votes': editor('This program has one bug'),
   '#?lesson=lessons/04-log': (page: Page) => learn(page).lesson.getByText('Log replication').first(),

@@ -259,7 +259,7 @@ test('an image of two space-time diagrams holds both, and a key', async ({ page 
 
 test('an embed shows both runs', async ({ page }) => {
   await page.goto('./?embed#figure-8?versus=brokenRules');
-  await page.getByRole('button', { name: 'Outcome' }).click();
+  await page.getByRole('slider').press('End');
   await expect(headlines(page).first()).toHaveText('An acknowledged write is lost: x=1.');
 });
 

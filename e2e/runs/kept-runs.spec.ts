@@ -39,7 +39,7 @@ test('every screen counts the replaced commands and offers Undo, beside a pictur
     ['#leader-crash?step=41&versus=preVote+on', 1366, 768],
     ['#leader-crash?step=41&screen=present', 1280, 720],
     ['#leader-crash?step=41&screen=present', 390, 664],
-    ['?embed=1#leader-crash?step=41', 800, 480],
+    ['?embed=1&layout=learn#leader-crash?step=41', 1000, 720],
   ] as const) {
     await page.goto('about:blank');
     await page.setViewportSize({ width, height });

@@ -147,8 +147,10 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   await walk.menu(screen.top.safe, 'the safety properties');
   await walk.cluster.button(screen.top.share).click();
   await page.getByText(text.share.more).click();
-  await page.getByText(text.share.embed, { exact: true }).click();
   await look('sharing', page, DIALOG);
+  await page.getByText(text.share.embed, { exact: true }).click();
+  await page.frameLocator('dialog iframe').locator('[data-settled="true"]').waitFor();
+  await look('embedding', page, DIALOG);
   await walk.close();
   if (walk.cluster.isNarrow()) await walk.cluster.menu('tools');
   await walk.cluster.button(screen.top.export).click();

@@ -8,7 +8,7 @@ import { SCREENS } from '#ui/app/screens/screen-list.ts';
 import { TAB_NAMES } from '#ui/tabs.ts';
 import { written } from '../../src/ui/actions/keys/chord.ts';
 import { ACTION_IDS, SHORTCUTS } from '../../src/ui/actions/shortcuts.ts';
-import { embedHtml } from '../../src/ui/files/share/embed-html.ts';
+import { DEFAULT_CHOICES, embedHtml } from '../../src/ui/files/share/embed-html.ts';
 import { ACTIONS_EN } from '../../src/view/text/en/keys.ts';
 import { EN } from '../../src/view/text/en.ts';
 import { MESSAGE_NAMINGS } from '../../src/view/text/message-names.ts';
@@ -95,6 +95,6 @@ test('the tables list every embed message', () => {
 
 test('the iframe example is what Share writes', () => {
   const example = tokensOfType(readPage(EMBEDDING).blocks, 'code').find(({ lang }) => lang === 'html');
-  const written = embedHtml('https://example.org/flotilla/#leader-crash?step=30', 'Flotilla: leader crash');
-  expect(example?.text.replace(/\s+/g, ' ')).toBe(written.replaceAll('%2C', ','));
+  const written = embedHtml('https://example.org/flotilla/#leader-crash?step=30', 'Flotilla: leader crash', DEFAULT_CHOICES);
+  expect(example?.text.replace(/\s+/g, ' ')).toBe(written);
 });

@@ -116,7 +116,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   'calm-election-zh': { address: '?embed=1&lang=zh#calm-election?step=7' },
   'minority-partition': { address: '?embed=1#minority-partition?step=103&view=cluster' },
   'minority-partition-zh': { address: '?embed=1&lang=zh#minority-partition?step=103&view=cluster' },
-  'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, 'Start') },
+  'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => page.getByRole('slider').press('PageUp') },
   'figure-8': { address: '?embed=1#paper-figure-8?step=37' },
   'figure-8-zh': { address: '?embed=1&lang=zh#paper-figure-8?step=37' },
   scenes: { address: `${DEMONSTRATION}&title=Lecture%205:%20faults`, prepare: (page) => click(page, 'All scenes') },

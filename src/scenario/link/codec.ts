@@ -7,6 +7,7 @@
  *   …&title=Lecture%205               the title that the sender has given the run
  *   …&region=2                        of many Raft groups the one that is shown at every step
  *   …&view=logs                       the view that the user has chosen, in place of the scene's
+ *   …&axis=time                       the space-time diagram is drawn in true time
  *   …&versus=preVote+on               a comparison, as in a file; `versus-step` is the second run's step, if not the usual one
  *   …&bp=role:leader:0&mark=120:crash breakpoints and bookmarks, one parameter each
  *   …&beats=<payload>                 all bookmarks, when one of them has a note, a view or a region
@@ -65,6 +66,7 @@ export interface LinkContent {
   readonly region?: number | undefined;
   /** The user's choice. Absent: the scenario decides. */
   readonly view?: StageView | undefined;
+  readonly isTrueTime?: boolean | undefined;
   /** The change of a comparison's second run. It is checked only when the comparison opens. */
   readonly versus?: string | undefined;
   /** The second run's frame. Absent: the one that goes with `step`. */
@@ -91,7 +93,8 @@ export async function encodeLink(content: LinkContent, presets: PresetLookup): P
     ...(substep === undefined ? [] : [`substep=${substep}`]),
     ...(region === undefined || (region === 1 && scenario.cluster.regions.length === 0) ? [] : [`region=${region}`]),
   ];
-  const place = [...shown, ...(view === undefined ? [] : [`view=${formatView(view)}`]), ...writeVersus(content), ...(await aids(content))];
+  const look = [...(view === undefined ? [] : [`view=${formatView(view)}`]), ...(content.isTrueTime ? ['axis=time'] : [])];
+  const place = [...shown, ...look, ...writeVersus(content), ...(await aids(content))];
   if (content.lesson !== undefined) {
     const run = await deflate(JSON.stringify(toCompact(scenario)));
     return `${await encodeLessonLink(content.lesson.source)}${query([`run=${run}`, ...place])}`;
@@ -168,6 +171,7 @@ export function decodeLinkWith(
     ...readSubstep(parameters),
     ...shown,
     ...view,
+    ...readAxis(parameters.get('axis')),
     ...readVersus(parameters),
     ...readTitle(parameters.get('title')),
   };
@@ -199,6 +203,11 @@ function readSubstep(parameters: URLSearchParams): Pick<LinkContent, 'substep' |
   const substep = numberOf(parameters, 'substep', LIMITS.frames);
   if (substep === undefined) return {};
   return substep === 'bad' || substep === 0 ? { leftOut: true } : { substep };
+}
+
+function readAxis(text: string | null): Pick<LinkContent, 'isTrueTime' | 'leftOut'> {
+  if (text === null) return {};
+  return text === 'time' ? { isTrueTime: true } : { leftOut: true };
 }
 
 function readView(text: string | null, { cluster }: Scenario): Pick<LinkContent, 'view' | 'leftOut'> {

@@ -10,6 +10,7 @@ export const RUN_PARAMETERS: readonly string[] = [
   'substep',
   'seed',
   'view',
+  'axis',
   'region',
   'mark',
   'beats',

@@ -255,6 +255,11 @@ export class History {
     return { current: this.current(), revisions: this.#revisions, isChanged: this.isChanged() };
   }
 
+  checkpoint(): () => Promise<void> {
+    const snapshot = this.snapshot();
+    return () => this.returnTo(snapshot, () => {});
+  }
+
   /** Forgets all undo steps and branches. */
   clear(): void {
     this.#revisions = NO_REVISIONS;

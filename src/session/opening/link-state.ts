@@ -19,8 +19,9 @@ export interface LinkTarget {
 export function linkContentOf(session: LinkTarget, step: number, withNotes: boolean): LinkContent {
   const state = session.store.getState();
   const bookmarks = withNotes ? state.bookmarks : state.bookmarks.map(withoutSpeakerNote);
-  const position = { step, substep: substepAt(state, step) };
-  return { scenario: session.scenario(), ...position, ...choicesOf(state), breakpoints: state.breakpoints, bookmarks };
+  // The second run's step belongs to the step that is shown.
+  const position = { step, substep: substepAt(state, step), ...(step !== state.cursor && { versusStep: undefined }) };
+  return { scenario: session.scenario(), ...choicesOf(state), ...position, breakpoints: state.breakpoints, bookmarks };
 }
 
 /** Returns the part of the session's state that the address and the save hold. */
@@ -36,11 +37,13 @@ function choicesOf({
   versus,
   versusStep,
   title,
-}: SessionState): Pick<Place, 'region' | 'view' | 'versus' | 'versusStep' | 'title'> {
+  isTrueTime,
+}: SessionState): Pick<Place, 'region' | 'view' | 'isTrueTime' | 'versus' | 'versusStep' | 'title'> {
   return {
     title,
     region: chosenRegion ?? undefined,
     view: view ?? undefined,
+    isTrueTime,
     versus: versus ?? undefined,
     versusStep: versusStep ?? undefined,
   };
@@ -57,6 +60,7 @@ export function applyLinkContent(session: LinkTarget, content: LinkContent): voi
   const {
     region = null,
     view,
+    isTrueTime = false,
     breakpoints,
     bookmarks = [],
     lesson = null,
@@ -68,7 +72,7 @@ export function applyLinkContent(session: LinkTarget, content: LinkContent): voi
   } = content;
   const frame = content.step ?? session.store.getState().cursor;
   const substep = content.substep === undefined ? null : { frame, at: content.substep - 1 };
-  update(session.store, { view: view ?? null, substep, lesson, versus, versusStep, title });
+  update(session.store, { view: view ?? null, isTrueTime, substep, lesson, versus, versusStep, title });
   session.chooseRegion(region);
   if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);
   session.bookmarks.replace(bookmarks);

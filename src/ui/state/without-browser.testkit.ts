@@ -7,6 +7,6 @@ export function withoutBrowser() {
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => {}, removeEventListener: () => {} }));
   vi.doMock('./language/language.ts', async () => {
     const { EN } = await import('#view/text');
-    return { currentCatalogue: () => EN };
+    return { currentCatalogue: () => EN, whenLanguageIsLoaded: async () => {} };
   });
 }

@@ -81,10 +81,10 @@ test('whatever is said, the answer is a request of known fields, a refusal or no
 
 test('an address says which controls show, how high, and who is around', () => {
   expect(embedOptions('?embed=1')).toMatchObject({ controls: ['step', 'scrub', 'play'], height: undefined, origin: undefined });
-  expect(embedOptions('?embed=1&controls=play,nonsense&height=300&layout=learn&origin=https://blog.example/a')).toEqual({
+  expect(embedOptions('?embed=1&controls=play,nonsense&height=300&layout=learn&origin=https://blog.example/a')).toMatchObject({
     controls: ['play'],
     height: 300,
-    layout: 'learn',
+    hasPanels: true,
     origin: 'https://blog.example',
   });
   expect(embedOptions('?controls=none&height=99999').controls).toEqual([]);

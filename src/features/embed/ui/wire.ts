@@ -23,7 +23,15 @@ export interface EmbedRequest {
 export type Refusal = 'version' | 'shape' | 'too-many' | 'link';
 
 export type EmbedEvent =
-  | { readonly type: 'ready'; readonly name: string; readonly step: number; readonly head: number }
+  /** `from` and `to` are the first and the last step of the story. */
+  | {
+      readonly type: 'ready';
+      readonly name: string;
+      readonly step: number;
+      readonly head: number;
+      readonly from: number;
+      readonly to: number;
+    }
   | {
       readonly type: 'frame';
       readonly step: number;

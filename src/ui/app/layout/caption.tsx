@@ -1,6 +1,7 @@
 /** The text above the picture: the open lesson, or the narration of the run. */
 
 import { type CSSProperties, type ReactNode, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { isEmbedded } from '#page/address.ts';
 import { lazy } from '../../controls/loading/lazy.ts';
 import { useBox } from '../../controls/use-box.ts';
 import { FoldedStrip } from '../../playback/narration/folded-strip.tsx';
@@ -11,9 +12,8 @@ import { Strip } from '../../playback/narration/strip.tsx';
 import { useSession, useSessionState } from '../../session-context.tsx';
 import { useIsEditorShown } from '../../stage/editor-shown.ts';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
-import { HasViewList } from '../../stage/views/view-switch.tsx';
 import { editedCaption } from '../../state/captions/captions.ts';
-import { useIsNarrow, useIsUprightPhone } from '../../state/layout.ts';
+import { useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
 import { hasCommandsAfter } from '../../state/own-scenes.ts';
 import { useScenes } from '../../state/scene.ts';
@@ -31,8 +31,6 @@ interface CaptionProps {
   readonly isDetailed: boolean;
   /** A phone's sheet is open, and needs the room of the notes. */
   readonly hasSheet: boolean;
-  /** Undefined outside an embed. */
-  readonly embedMode: 'bare' | 'panels' | undefined;
   /** The controls at the right of the headline. */
   readonly bar: ReactNode;
 }
@@ -42,13 +40,12 @@ interface CaptionProps {
  * the user steps. A longer text scrolls. A lesson makes the caption higher, because its questions must be in sight. So does a scene that
  * a phone would cut.
  */
-export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps): ReactNode {
+export function Caption({ isDetailed, hasSheet, bar }: CaptionProps): ReactNode {
   const { open: lesson } = useLesson();
   const note = useLongestNote();
   const isEditingLogs = useIsEditorShown();
   const isPhone = useIsUprightPhone();
-  const isSmallEmbed = useIsNarrow() && embedMode === 'bare';
-  const isFolded = (isPhone || isSmallEmbed) && lesson === null;
+  const isFolded = isPhone && lesson === null;
   const hasNotes = note !== undefined && lesson === null && !(isFolded && hasSheet);
   const editedStep = editedCaption.useValue().step;
   const isReceived = useIsReceived();
@@ -67,7 +64,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       data-note={hasNotes ? note : undefined}
     >
       <div className={styles.caption} data-part="sentence" data-grows={lesson !== null} data-notice={hasNotice}>
-        <HasTransport value={embedMode === undefined}>
+        <HasTransport value={!isEmbedded()}>
           {lesson === null ? (
             <WithRing>
               {isFolded ? (
@@ -90,7 +87,7 @@ export function Caption({ isDetailed, hasSheet, embedMode, bar }: CaptionProps):
       </div>
       {editedStep !== undefined && <CaptionEditor key={editedStep} step={editedStep} />}
       <div ref={barBox} className={styles.bar}>
-        <HasViewList value={isFolded && !isPhone}>{bar}</HasViewList>
+        {bar}
       </div>
     </div>
   );

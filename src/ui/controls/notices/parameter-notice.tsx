@@ -10,6 +10,11 @@ const SHOWN_CHARACTERS = 40;
 /** Outlives the component, which each screen mounts again. Dismissing the notice empties it. */
 let unknown = unknownParameters(currentUrl().searchParams);
 
+/** Adds the parameters of a feature's own app. Call it before the page is drawn. */
+export function reportUnknownParameters(more: typeof unknown): void {
+  unknown = [...unknown, ...more];
+}
+
 export function ParameterNotice(): ReactNode {
   const { views } = useText();
   const [shown, setShown] = useState(unknown);

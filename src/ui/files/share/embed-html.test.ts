@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { embedHtml, oembedJson } from './embed-html.ts';
+import { embedAddress, embedHtml, oembedJson } from './embed-html.ts';
 
 const LINK = 'https://example.org/lab/?other=1&lang=zh#figure-8?step=120';
 
 test('the element shows the moment in the reader’s language, and nothing in a title ends it early', () => {
   const html = embedHtml(LINK, '"><b>');
-  expect(html).toContain('src="https://example.org/lab/?embed=1&amp;controls=step%2Cscrub%2Cplay&amp;lang=zh#figure-8?step=120"');
+  expect(html).toContain('src="https://example.org/lab/?embed=1&amp;lang=zh#figure-8?step=120"');
   expect(html).toContain('title="&quot;&gt;&lt;b&gt;"');
   expect(html.match(/[<>]/g)).toHaveLength(4);
 });
@@ -28,8 +28,15 @@ test('the embed code keeps the message names of the link', () => {
   expect(embedHtml('https://example.org/?names=etcd#figure-8', 'Figure 8')).toContain('&amp;names=etcd#figure-8"');
 });
 
-test('the layout, panel and lesson of a link apply to its embed, which is then higher', () => {
+test('the lesson of a link applies to its embed, which is then higher, but its panels do not', () => {
   const html = embedHtml('https://example.org/?layout=lab&tab=leader&lesson=lessons%2F04-log#figure-8', 'Title');
-  expect(html).toContain('&amp;layout=lab&amp;tab=leader&amp;lesson=lessons%2F04-log#figure-8"');
+  expect(html).toContain('?embed=1&amp;lesson=lessons%2F04-log#figure-8"');
   expect(html).toContain('height="720"');
+});
+
+test('the choices of an author become parameters', () => {
+  expect(embedAddress(LINK, { act: true, views: false, from: 0, to: 150 })).toBe(
+    'https://example.org/lab/?embed=1&controls=step,scrub,play,act&views=off&from=0&to=150&lang=zh#figure-8?step=120',
+  );
+  expect(embedAddress(LINK, { act: false, views: true })).toBe('https://example.org/lab/?embed=1&lang=zh#figure-8?step=120');
 });

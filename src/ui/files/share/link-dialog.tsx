@@ -13,6 +13,8 @@ export type CopyOutcome = 'copied' | 'by-hand';
 
 interface LinkDialogProps {
   readonly title: string;
+  /** They stand beside the title. */
+  readonly tools?: ReactNode;
   /** Says what the link opens. */
   readonly text: ReactNode;
   /** The choices that stand above the link. */
@@ -31,6 +33,7 @@ interface LinkDialogProps {
 
 export function LinkDialog({
   title,
+  tools,
   text,
   fields,
   link,
@@ -54,7 +57,7 @@ export function LinkDialog({
     if (!isCopied) field.current?.focus();
   };
   return (
-    <Dialog title={title} onClose={onClose} className={styles.share}>
+    <Dialog title={title} tools={tools} onClose={onClose} className={styles.share}>
       <p className={styles.muted}>{text}</p>
       {fields}
       <div className={styles.linkRow}>

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import { previewPage, withoutPreview } from './moment.ts';
+import { previewPage } from './moment.ts';
 
-test('a page that tells chats about a scenario leads to the same address without it, under any path', () => {
-  expect(previewPage('figure-8', 'zh')).toBe('s/figure-8.zh.html');
-  const moment = '?layout=lab#figure-8?step=12';
-  for (const site of ['https://example.org/', 'https://example.org/docs/']) {
-    expect(withoutPreview(`${site}${previewPage('figure-8', 'en')}${moment}`)).toBe(site + moment);
-    expect(withoutPreview(site + moment)).toBe(site + moment);
-  }
+test('each language has its own page that tells chats about a scenario', () => {
+  expect([previewPage('figure-8', 'en'), previewPage('figure-8', 'zh')]).toEqual(['s/figure-8.html', 's/figure-8.zh.html']);
 });

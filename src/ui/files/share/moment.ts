@@ -41,13 +41,6 @@ export function previewPage(preset: string, language: Language): string {
   return `s/${preset}${language === 'en' ? '' : `.${language}`}.html`;
 }
 
-/** The same moment without a way round. */
-export function withoutPreview(address: string): string {
-  const url = new URL(address);
-  url.pathname = url.pathname.replace(/\/s\/[^/]+\.html$/, '/');
-  return url.href;
-}
-
 /** Whoever opens it is told that it is too long. */
 export function isTooLong(address: string): boolean {
   return new URL(address).hash.length > FRAGMENT_LIMIT;

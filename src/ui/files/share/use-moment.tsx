@@ -16,7 +16,7 @@ import type { CopyOutcome } from './link-dialog.tsx';
 import { momentAddress, previewPage } from './moment.ts';
 import styles from './share.module.css';
 
-interface Moment {
+export interface Moment {
   readonly link: string;
   /** The lesson or challenge that the link opens; null if it opens a run. */
   readonly lesson: CourseId | null;
@@ -31,8 +31,11 @@ interface Moment {
 const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: false, preview: false, lesson: true, attempt: true };
 type Part = keyof typeof NOTHING;
 
-/** `draft` is the lesson that is open in Create. The link opens at `openingStep`, or else at the step that is shown. */
-export function useMoment(draft: CourseId | null, openingStep?: number): Moment {
+/**
+ * `draft` is the lesson that is open in Create. The link opens at `openingStep`, or else at the step that is shown.
+ * The link of an embed has no panels, and is not copied.
+ */
+export function useMoment(draft: CourseId | null, isForEmbed: boolean, openingStep?: number): Moment {
   const session = useSession();
   const layout = useLayoutName();
   const lang = useLanguage();
@@ -58,30 +61,30 @@ export function useMoment(draft: CourseId | null, openingStep?: number): Moment 
     let wanted = true;
     const offer = async () => {
       const view = {
-        ...(chosen.layout && { layout }),
-        ...(chosen.tab && { tab }),
+        ...(chosen.layout && !isForEmbed && { layout }),
+        ...(chosen.tab && !isForEmbed && { tab }),
         ...(chosen.lang && { lang }),
         ...(chosen.names && { names }),
       };
-      const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
+      const preview = chosen.preview && !isForEmbed ? previewPage(session.scenario().name, lang) : '';
       const own =
         lesson !== null
           ? lessonAddress(session, lesson, view, withAttempt)
           : momentAddress(session, view, chosen.notes, preview, openingStep);
       const pending = own.then((address) => linkForStudents(address, published));
-      const copying = copyText(pending);
+      const copying = isForEmbed ? undefined : copyText(pending);
       const address = await pending;
       if (wanted) setLink(address);
       const isCopied = await copying;
-      if (wanted) say(isCopied ? 'copied' : 'by-hand');
+      if (wanted && isCopied !== undefined) say(isCopied ? 'copied' : 'by-hand');
     };
     void offer();
     return () => {
       wanted = false;
     };
-  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt, published, step, title, openingStep]);
+  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt, published, step, title, openingStep, isForEmbed]);
   const choose = (part: Part) => setChosen((now) => ({ ...now, [part]: !now[part] }));
-  const props = { chosen, offered, hasAttempt, onChoose: choose };
+  const props = { chosen, offered, hasAttempt, isForEmbed, onChoose: choose };
   return { link, lesson, said, say, options: <Options {...props} isPrivate={false} />, privateOptions: <Options {...props} isPrivate /> };
 }
 
@@ -90,11 +93,12 @@ interface OptionsProps {
   /** The lesson that the link can open. */
   readonly offered: CourseId | null;
   readonly hasAttempt: boolean;
+  readonly isForEmbed: boolean;
   readonly isPrivate: boolean;
   readonly onChoose: (part: Part) => void;
 }
 
-function Options({ chosen, offered, hasAttempt, isPrivate, onChoose }: OptionsProps) {
+function Options({ chosen, offered, hasAttempt, isForEmbed, isPrivate, onChoose }: OptionsProps) {
   const text = useText();
   const { layout: words, share } = text;
   const layout = useLayoutName();
@@ -103,15 +107,16 @@ function Options({ chosen, offered, hasAttempt, isPrivate, onChoose }: OptionsPr
   const hasNotes = useSessionState((state) => state.bookmarks.some(hasSpeakerNote));
   const isPreset = useSessionState(({ name }) => PRESETS.some(({ id }) => id === name));
   const isRun = offered === null || !chosen.lesson;
+  const isLinkOfRun = isRun && !isForEmbed;
   const labels: readonly (readonly [Part, string])[] = [
     ...(offered === null ? [] : ([['lesson', offered.kind === 'challenges' ? share.challenge.option : share.lesson.option]] as const)),
     ...(hasAttempt && !isRun ? ([['attempt', share.attempt]] as const) : []),
-    ...(isRun && layout !== 'learn' ? ([['layout', words.view.inLink[layout]]] as const) : []),
-    ...(isRun ? ([['tab', share.panel(tabTitle(text, shownTab()))]] as const) : []),
+    ...(isLinkOfRun && layout !== 'learn' ? ([['layout', words.view.inLink[layout]]] as const) : []),
+    ...(isLinkOfRun ? ([['tab', share.panel(tabTitle(text, shownTab()))]] as const) : []),
     ['lang', share.language(words.language.names[lang])],
     ['names', words.messageNames.command(words.messageNames.names[naming])],
     ...(hasNotes && isRun ? ([['notes', share.notes]] as const) : []),
-    ...(isPreset && isRun ? ([['preview', share.preview]] as const) : []),
+    ...(isPreset && isLinkOfRun ? ([['preview', share.preview]] as const) : []),
   ];
   return labels
     .filter(([part]) => (part === 'attempt' || part === 'notes') === isPrivate)
@@ -124,7 +129,15 @@ function useLanguage(): Language {
   return choice === 'system' ? languageFor(navigator.languages) : choice;
 }
 
-function Option({ label, on, onChange }: { readonly label: string; readonly on: boolean; readonly onChange: () => void }) {
+export function Option({
+  label,
+  on,
+  onChange,
+}: {
+  readonly label: string;
+  readonly on: boolean;
+  readonly onChange: () => void;
+}): ReactNode {
   return (
     <label className={styles.option}>
       <input type="checkbox" checked={on} onChange={onChange} />

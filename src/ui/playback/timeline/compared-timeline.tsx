@@ -3,7 +3,7 @@
 import { type ScaleLinear, scaleLinear } from 'd3';
 import type { FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { type Alignment, type FrameNumber, lastAtMost, mapPair, type Pair, SIDES, type Side } from '#sim';
+import { type FrameNumber, mapPair, SIDES } from '#sim';
 import { skipToOutcome } from '../../actions/time/skip.ts';
 import { Button } from '../../controls/button.tsx';
 import { useBox } from '../../controls/use-box.ts';
@@ -12,6 +12,7 @@ import type { OpenComparison } from '../../state/comparison.ts';
 import { useIsNarrow } from '../../state/layout.ts';
 import { useRunIndex } from '../../state/run-index.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
+import { frameAt, placeOf } from './compared-places.ts';
 import styles from './compared-timeline.module.css';
 import { StorySteps } from './story-steps.tsx';
 import { Tape } from './tape.tsx';
@@ -60,11 +61,6 @@ export function ComparedButtons({ open }: { readonly open: OpenComparison }): Re
       {outcome}
     </>
   );
-}
-
-/** A position's place on the line is the number of events of both runs, so that each run's events get room. */
-function placeOf([first, second]: Pair<FrameNumber>): number {
-  return first + second;
 }
 
 const SLIDER_STEPS = 10_000;
@@ -142,16 +138,4 @@ function SideTape({ width, scale }: { readonly width: number; readonly scale: (f
       <Tape run={run} width={width} scale={scale} />
     </div>
   );
-}
-
-/** Returns the last frame of either run whose place is at most `place`. */
-function frameAt(alignment: Alignment, place: number): readonly [Side, FrameNumber] {
-  const placeAt = (side: Side, frame: FrameNumber): number => placeOf(alignment.pairAt(side, frame));
-  const [first, second] = mapPair(alignment.runs, (run, side) =>
-    Math.max(
-      0,
-      lastAtMost(run.head() + 1, (frame) => placeAt(side, frame), place),
-    ),
-  );
-  return placeAt(1, second) > placeAt(0, first) ? [1, second] : [0, first];
 }

@@ -26,4 +26,4 @@ export const USUAL_SCREENS = [LAPTOP, PHONE, PROJECTOR, NARROW_PROJECTOR];
 export const SMALL_LAPTOP = screen('page', 1280, 720, { run: 462, lesson: 446 });
 export const TALL_PHONE = screen('page', 390, 844, { run: 610, lesson: 440 });
 export const LARGE_PROJECTOR = screen('present', 1920, 1080, { run: 820.57, lesson: 780.19 });
-export const EMBED = screen('embed', 800, 480, { run: 350, lesson: 313.63 });
+export const EMBED = screen('embed', 800, 480, { run: 370, lesson: 313.63 });

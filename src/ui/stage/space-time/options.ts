@@ -1,10 +1,9 @@
-/** The display options of the space-time diagram. True time outlasts a run; opened bands do not. */
+/** The folded bands of the space-time diagram that the user has opened. */
 import type { Band } from '#view/space-time';
 import { runState } from '../../state/run-state.ts';
 
 interface Options {
-  readonly isTrueTime: boolean;
   readonly opened: readonly Band[];
 }
 
-export const diagramOptions = runState<Options>({ isTrueTime: false, opened: [] }, ({ isTrueTime }) => ({ isTrueTime }));
+export const diagramOptions = runState<Options>({ opened: [] });

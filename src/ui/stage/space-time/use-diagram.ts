@@ -40,7 +40,8 @@ export function diagramRun(session: Session): NarratedRun {
 
 /** Returns what the user's settings and the scene allow the diagram to show. */
 export function useDiagramOptions(): DiagramOptions & { readonly axis: 'order' | 'time' } {
-  const { isTrueTime, opened } = diagramOptions.useValue();
+  const { opened } = diagramOptions.useValue();
+  const isTrueTime = useSessionState((state) => state.isTrueTime);
   const { hidden, isAsking } = useStageScene();
   const [hasHeartbeats] = useHeartbeats();
   const view = useView();

@@ -1,5 +1,5 @@
 /** The control that switches the main view of the stage. */
-import { createContext, type ReactNode, use } from 'react';
+import type { ReactNode } from 'react';
 import { isFigureView, isNodeView, type ViewName } from '#scenario';
 import { switchView } from '../../actions/switch-view.ts';
 import { Segmented } from '../../controls/segmented.tsx';
@@ -9,10 +9,8 @@ import { nodeToLookInto } from '../../state/inside.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { availableViews, mainView } from './view-list.ts';
 
-/** True where the switch has only the room of a drop-down list. */
-export const HasViewList = createContext(false);
-
-export function ViewSwitch(): ReactNode {
+/** With `isList`, the switch takes only the room of a drop-down list. */
+export function ViewSwitch({ isList = false }: { readonly isList?: boolean }): ReactNode {
   const session = useSession();
   const text = useText();
   const shown = useView().name;
@@ -28,7 +26,7 @@ export function ViewSwitch(): ReactNode {
     if (name === 'disk' && name === scripted) session.chooseView(null);
     else switchView(session, name, nodeToLookInto);
   };
-  if (use(HasViewList))
+  if (isList)
     return (
       <select
         aria-label={text.views.label}
