@@ -13,7 +13,7 @@ async function openForm(page) {
   return dialogs(page).newCluster;
 }
 
-test('a layout is edited in New cluster, suits its timeout to the distance, and is kept', async ({ page }) => {
+test('a layout is edited in New cluster, suits its timeout to the distance, and is kept', { tag: '@guide-sites' }, async ({ page }) => {
   await new ClusterPage(page).open('#calm-election', 'learn');
   const form = await openForm(page);
   await form.getByLabel('Sites', { exact: true }).selectOption('Two data centres (3 + 2)');

@@ -30,7 +30,7 @@ test('what was opened last is shown, and nothing that was closed', async () => {
   const third = openLog(sourcesOfFiles([LOG]));
   closeLog();
   await third;
-  expect(useOpenedLog.getState()).toEqual({ done: undefined, files: undefined, problem: undefined, isKept: true });
+  expect(useOpenedLog.getState()).toEqual({ done: undefined, files: undefined, problem: undefined });
 });
 
 test('a file that the browser cannot read is told', async () => {
