@@ -52,7 +52,7 @@ test('a handout keeps the reader’s place after an update has changed its title
 });
 
 test('Grade asks whether a question with a corrected key and text is the same, and keeps the answer', async ({ page }) => {
-  const stored = JSON.parse(readFileSync(new URL('../../scripts/released/golden/grading-confirmed-files.json', import.meta.url), 'utf8'));
+  const stored = JSON.parse(readFileSync(new URL('../../tests/released/golden/grading-confirmed-files.json', import.meta.url), 'utf8'));
   const [handedOut] = Object.values(stored).map((text) => JSON.parse(text));
   const items = handedOut.items.with(0, { ...handedOut.items[0], text: 'One vote is forgotten.', outcome: 'stalls' });
   await page.goto('./#teach');

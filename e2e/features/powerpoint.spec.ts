@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { deflate } from '#scenario';
-import { NETWORKS } from '../../src/ui/course/lesson/networks.testkit.ts';
+import { NETWORKS } from '../../src/ui/course/lesson/from-run/networks.testkit.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { header } from '../support/controls.ts';
 import { expect, test } from '../support/test.ts';

@@ -117,7 +117,7 @@ test('a broken part is presented as broken, without commands for the hidden run'
 });
 
 test('the handout links to the outcome that a slide of 1.10.0 shows after its first run has ended', async ({ page }) => {
-  const stored = JSON.parse(readFileSync(new URL('../../scripts/released/golden/kept-slides-1.10.0.json', import.meta.url), 'utf8'));
+  const stored = JSON.parse(readFileSync(new URL('../../tests/released/golden/kept-slides-1.10.0.json', import.meta.url), 'utf8'));
   const { source } = JSON.parse(Object.values(stored['all-down'])[0]);
   await openLecture(page, [{ type: 'own', id: 'a', source }]);
   await teach(page).openHandout.click();

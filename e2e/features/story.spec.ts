@@ -1,6 +1,6 @@
 /** A user's run as a short story: for a student who receives it. */
 import { deflate } from '#scenario';
-import { NETWORKS } from '../../src/ui/course/lesson/networks.testkit.ts';
+import { NETWORKS } from '../../src/ui/course/lesson/from-run/networks.testkit.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 

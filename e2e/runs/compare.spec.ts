@@ -62,7 +62,7 @@ test.describe('a change of a slide’s run shows both outcomes', () => {
       await expect(headlines(page)).toHaveText(expected);
       for (const position of [0, 1]) await expect(headlines(page).nth(position)).toBeInViewport({ ratio: 0.999 });
 
-      // One row is shared. scripts/released/comparisons.test.ts opens a link for each kind of change.
+      // One row is shared. tests/released/comparisons.test.ts opens a link for each kind of change.
       if (item === 9) {
         const shown = await headline(page).allTextContents();
         await page.keyboard.press('q');

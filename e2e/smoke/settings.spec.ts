@@ -1,4 +1,4 @@
-/** The stored settings of earlier releases take effect. scripts/released opens the formats that need no page. */
+/** The stored settings of earlier releases take effect. tests/released opens the formats that need no page. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { ClusterPage } from '../support/cluster-page.ts';

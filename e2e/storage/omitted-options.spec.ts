@@ -4,7 +4,7 @@ import { lessonCards, lessonText, startDraft } from '../support/authoring.ts';
 import { teach } from '../support/controls.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
-const GOLDEN = new URL('../../scripts/released/golden/omitted-options-1.10.0.json', import.meta.url);
+const GOLDEN = new URL('../../tests/released/golden/omitted-options-1.10.0.json', import.meta.url);
 const STORED: Record<string, string> = JSON.parse(readFileSync(GOLDEN, 'utf8')).localStorage;
 
 const question = (page: Page) => page.getByRole('group', { name: 'Omitted options' });

@@ -22,7 +22,7 @@ const pack = (text: string): string => deflateRawSync(text).toString('base64url'
 const draft = (source: string): string => JSON.stringify({ version: 1, source, savedAt: 1 });
 const lesson = (note: string): string => `scenario: Votes\nsteps:\n  scene "One": ${note}\n`;
 const lecture = (title: string): string => JSON.stringify({ version: 2, title, parts: [{ type: 'slide', title: 'Terms', text: '' }] });
-const experiment = (comment: string): string => `# ${comment}\n${read('scripts/released/golden/experiment.raft')}`;
+const experiment = (comment: string): string => `# ${comment}\n${read('tests/released/golden/experiment.raft')}`;
 
 const FINGERPRINT = '038dfea176f2d386';
 const SEED = 570310051;
@@ -36,7 +36,7 @@ function result(student: string, name: string, answer: string): string {
   return JSON.stringify({ ...heading, student, name, answers: { '1.1': answer }, solutions: {} });
 }
 
-const ATTEMPTS = JSON.parse(read('scripts/released/golden/attempts-1.4.0.json')).localStorage;
+const ATTEMPTS = JSON.parse(read('tests/released/golden/attempts-1.4.0.json')).localStorage;
 const CHALLENGE = '24-elect-a-short-log';
 const ATTEMPT_LINK: string = JSON.parse(ATTEMPTS['flotilla/attempts']).links[CHALLENGE];
 

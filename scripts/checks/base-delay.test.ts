@@ -12,7 +12,7 @@ const READERS = [
   'src/sim/regions/placement-component.ts',
   'src/ui/app/header/changed-options.ts',
   'src/ui/panels/inspector/cluster-panel.tsx',
-  'src/ui/state/side-titles.ts',
+  'src/ui/state/comparison/side-titles.ts',
 ];
 
 test('code asks `baseDelay` or `longestDelay` for a healthy link’s latency', () => {

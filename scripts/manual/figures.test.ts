@@ -36,7 +36,7 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'docs/performance.md': [`budget: ${budget('script')}`, `budget: ${budget('worker')}`],
   'docs/verification.md': [
     `${BREAK_IDS.length} variants each break one rule. Tests keep a violating run for ${CAUGHT}`,
-    `${constant('scripts/campaign.testkit.ts', 'RUNS')} runs`,
+    `${constant('tests/campaigns/campaign.testkit.ts', 'RUNS')} runs`,
     `${constant('src/session/beside/check-work.ts', 'PAGE_BUDGET')} search states per key in the page`,
     `${constant('src/proof/linearizability.ts', 'BUDGET')} in a campaign`,
     `compares ${constant('e2e/engines/engines.spec.ts', 'COMPARED')} scenarios`,

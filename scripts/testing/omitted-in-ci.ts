@@ -3,8 +3,8 @@
  * `--all`, `--folder`, `--only` and `--shard` run them.
  */
 export const REASONS_TO_OMIT: Readonly<Record<string, string>> = {
-  'scripts/bench.test.ts': 'Only developers run the benchmarks.',
-  'scripts/campaign-1.test.ts': 'campaign-0 runs the other half of the campaigns.',
+  'tests/command/bench.test.ts': 'Only developers run the benchmarks.',
+  'tests/campaigns/campaign-1.test.ts': 'campaign-0 runs the other half of the campaigns.',
   'src/features/etcd/core/chaos/campaign-1.test.ts': 'campaign-0 runs the other half of the campaign.',
   'src/features/etcd/core/real/differential.test.ts': 'The conformance tests compare the simulation with recordings of a real etcd.',
   'src/features/etcd/core/real/member-files.test.ts': 'Other tests open recorded files of a real etcd.',

@@ -7,7 +7,7 @@ import { REASONS_TO_OMIT } from './omitted-in-ci.ts';
 import { SLOW_TESTS, slowFilesAfter, unlistedSlowFiles } from './slow-tests.mjs';
 import { repeatCommand } from './stages.mjs';
 
-const TESTS = ['src', 'scripts'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
+const TESTS = ['src', 'scripts', 'tests'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
 const matching = (pattern) => TESTS.filter((path) => !path.endsWith('tiers.test.ts') && pattern.test(readFileSync(path, 'utf8')));
 
 test('the default tier leaves out only files that exist, and every test of a real etcd', () => {
@@ -22,7 +22,7 @@ test('CI omits only files that exist, and none about stored work, released forma
 
 test('only the launcher runs a real etcd or etcdctl', () => {
   const runsEtcd = /\b(?:spawn|exec|execFile)(?:Sync)?\((?:join\([^)]*)?['`]etcd(?:ctl)?[ '`]/;
-  const files = ['src', 'scripts', 'bench', 'e2e'].flatMap((folder) => filesUnder(folder, /\.(ts|mjs)$/));
+  const files = ['src', 'scripts', 'tests', 'bench', 'e2e'].flatMap((folder) => filesUnder(folder, /\.(ts|mjs)$/));
   const launchers = files.filter((path) => runsEtcd.test(readFileSync(path, 'utf8')));
   expect(launchers.map((path) => basename(path))).toEqual(['etcd-process.testkit.ts']);
 });
@@ -36,13 +36,13 @@ test.each(['src/raft/', 'src/wal/', 'src/sim/', 'src/scenario/link/', 'src/view/
 );
 
 test('the released formats are opened in the default tier', () => {
-  const files = TESTS.filter((path) => path.startsWith('scripts/released/'));
+  const files = TESTS.filter((path) => path.startsWith('tests/released/'));
   expect(files.filter((path) => SLOW_TESTS.includes(path))).toEqual([]);
   expect(files).not.toEqual([]);
 });
 
 test('a slow test of a released format is never moved out of the default tier', () => {
-  const files = ['scripts/released/a.test.ts', 'src/b.test.ts'].map((path) => ({ path, millis: 60_000, isWhole: true }));
+  const files = ['tests/released/a.test.ts', 'src/b.test.ts'].map((path) => ({ path, millis: 60_000, isWhole: true }));
   expect(slowFilesAfter([], files, 100)).toEqual(['src/b.test.ts']);
   expect(unlistedSlowFiles([], files, 100)).toEqual([files[1]]);
 });

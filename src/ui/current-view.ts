@@ -5,7 +5,7 @@ import { defaultView, formatView, isClusterView, isViewAvailable, parseView, typ
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from './session-context.tsx';
-import { sceneViewAt, useScenes } from './state/scene.ts';
+import { sceneViewAt, useScenes } from './state/scenes/scene.ts';
 import { stageScene, useStageScene } from './state/stage-scene.ts';
 
 /** A comparison has room only for the cluster and the space-time diagram. */

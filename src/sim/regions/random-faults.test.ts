@@ -11,7 +11,7 @@ import type { Operator } from './placement/operator.ts';
 import { labRules, type Scheduler } from './placement/rules.ts';
 import { withRandomFaults } from './random-faults.testkit.ts';
 
-/** More: `npm run regions-chaos`, five million events of which are a test (scripts/campaign.testkit.ts). */
+/** More: `npm run regions-chaos`, five million events of which are a test (tests/campaigns/campaign.testkit.ts). */
 test('a member that a split has just made acknowledges nothing that is not on its slow disk', () => {
   expect(withRandomFaults(208, 120, { flushLatency: 15_000 }).broken).toBeUndefined();
 });

@@ -5,7 +5,7 @@ import type { NodeId } from '#raft';
 import type { Command } from '#sim';
 import { Button } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
-import { useCanGive, useIsForbidden } from '../state/allowed-commands.ts';
+import { useCanGive, useIsForbidden } from '../state/commands/allowed-commands.ts';
 import { useChallengeRule } from '../state/stage-scene.ts';
 import { type Action, isEnabled, obstacleTo, runAction } from './action.ts';
 import { useActionContext } from './context.ts';

@@ -3,7 +3,7 @@
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import { useFrame, useSession, useSessionState } from '../session-context.tsx';
-import { isAllowed } from '../state/allowed-commands.ts';
+import { isAllowed } from '../state/commands/allowed-commands.ts';
 import { stageScene, useChallengeRule } from '../state/stage-scene.ts';
 import type { ActionContext } from './action.ts';
 import * as page from './page-controls.ts';

@@ -3,7 +3,7 @@ import { LocalRun, NEW_CLUSTER, NEW_REGIONS } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openTestSession } from '#testkit/session/session';
 import { EN } from '#view/text';
-import { isAllowed } from '../state/allowed-commands.ts';
+import { isAllowed } from '../state/commands/allowed-commands.ts';
 import { isEnabled, runAction } from './action.ts';
 import { ADD_SERVER, MEMBERSHIP_ACTIONS } from './membership-actions.ts';
 import { FAULT_ACTIONS, STAGE_ACTIONS } from './stage-actions.ts';

@@ -1,8 +1,8 @@
 /** Gives a user's command so that its result is seen. */
 import type { Session } from '#session';
 import { type Command, type Frame, nodeOf } from '#sim';
-import { giveCommand } from '../state/allowed-commands.ts';
-import { clearPicks } from '../state/picks.ts';
+import { giveCommand } from '../state/commands/allowed-commands.ts';
+import { clearPicks } from '../state/commands/picks.ts';
 
 /**
  * After Deliver, a paused page goes on to what the receiver did. In manual mode the session does that for every command.

@@ -1,6 +1,6 @@
 /** Runs an action that has a key. Its key and its buttons both come here, so that they cannot differ. */
 import type { Session } from '#session';
-import { reportForbidden } from '../state/allowed-commands.ts';
+import { reportForbidden } from '../state/commands/allowed-commands.ts';
 import { actionStatus, runAction } from './action.ts';
 import { actionContext } from './context.ts';
 import { type ActionId, SHORTCUTS } from './shortcuts.ts';

@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import { isFigureView, isNodeView, VIEW_NAMES, type ViewName } from '#scenario';
 import type { Session } from '#session';
 import { canShowView, chooseView, currentView, scriptedView, supportsNodeViews } from '../current-view.ts';
-import { defaultNode, lookInside, nodeToLookInto } from '../state/inside.ts';
+import { defaultNode, lookInside, nodeToLookInto } from '../state/steps/inside.ts';
 
 /** `nodeOf` chooses the node of Inside and Disk. */
 export function switchView(session: Session, name: ViewName, nodeOf: (session: Session) => NodeId = defaultNode): void {

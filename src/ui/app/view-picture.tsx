@@ -23,7 +23,7 @@ import { useFrame, useSession, useSessionState, useSetup, useText } from '../ses
 import { CompleteLogs, useCompleteLogsSize } from '../stage/log/complete-logs.tsx';
 import { useDiagramDrawing } from '../stage/space-time/use-drawing.ts';
 import { useRunIndex, useTimelineScale } from '../state/run-index.ts';
-import { useShownFrame } from '../state/shown-frame.ts';
+import { useShownFrame } from '../state/steps/shown-frame.ts';
 
 const VIEWS = ['stage', 'space-time', 'logs', 'timeline'] as const;
 /** Pixels. The preview of wider logs would be a strip that nobody can read, and drawing it would block the page for seconds. */

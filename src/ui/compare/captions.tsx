@@ -11,9 +11,9 @@ import { ReplacedNotice, useHasReplacedCommands } from '../playback/narration/re
 import { Sentence } from '../playback/narration/sentence.tsx';
 import { useNarration } from '../playback/narration/use-narration.ts';
 import { SessionContext, useSession, useSessionState, useText } from '../session-context.tsx';
-import { type OpenComparison, runWithoutScenes } from '../state/comparison.ts';
+import { type OpenComparison, runWithoutScenes } from '../state/comparison/comparison.ts';
 import { useLesson } from '../state/open-lesson.ts';
-import { useStep } from '../state/step.ts';
+import { useStep } from '../state/steps/step.ts';
 import { FittingSentences } from './fitting-sentences.tsx';
 import { isAtOmission, type Position, type SidePosition, useTitles } from './use-position.ts';
 import styles from './words.module.css';

@@ -5,7 +5,7 @@ import { sampleOf } from '#testkit/sample';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { SAME_CHANGE } from '#view/step';
 import { EN } from '#view/text';
-import { sideTitles } from '../state/side-titles.ts';
+import { sideTitles } from '../state/comparison/side-titles.ts';
 import { matchingChoices } from './choice-search.ts';
 import { choicesFor, switchOfRule } from './choices.ts';
 import { compare, openCompared, outcomesOf, playedFile, scenarioOf } from './comparison.testkit.ts';

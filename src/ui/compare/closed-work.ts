@@ -1,6 +1,6 @@
 import { currentRoute, LAB } from '#page/route.ts';
 import type { Session } from '#session';
-import { storyOf } from '../state/comparison.ts';
+import { storyOf } from '../state/comparison/comparison.ts';
 import { coveringSession } from '../state/cover.ts';
 
 /** If `closed` was the session of a changed rule, the laboratory says how to return to that work. */

@@ -11,7 +11,7 @@ import { SessionContext, useSession, useText } from '../session-context.tsx';
 import { useFollowScenes } from '../stage/follow-scenes.ts';
 import { SceneLoader } from '../stage/scene-loader.tsx';
 import { StageNotices } from '../stage/stage-notices.tsx';
-import { type OpenComparison, shownSide } from '../state/comparison.ts';
+import { type OpenComparison, shownSide } from '../state/comparison/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { Captions } from './captions.tsx';
 import styles from './compare.module.css';

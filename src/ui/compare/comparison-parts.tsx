@@ -3,7 +3,7 @@ import { type ReactNode, useSyncExternalStore } from 'react';
 import { loadComparison, loadTransfer } from '#session';
 import { lazy, partOf } from '../controls/loading/lazy.ts';
 import { SessionContext, useSession, useSessionState } from '../session-context.tsx';
-import { useComparison } from '../state/comparison.ts';
+import { useComparison } from '../state/comparison/comparison.ts';
 import { useSidePanel } from '../tabs.ts';
 
 // Prefetched, so that a run can still be changed or compared after the network has gone.

@@ -8,7 +8,7 @@ import { randomRun } from '#testkit/scenario/transfer/random-run';
 import { memoryStorage, testPool } from '#testkit/session/session';
 import { WHOLE_ZH as ZH } from '#testkit/view/text/whole-catalogue';
 import { EN } from '#view/text';
-import { comparisonState } from '../state/comparison.ts';
+import { comparisonState } from '../state/comparison/comparison.ts';
 import { compare, framesShown, openCompared, outcomesOf, scenarioOf } from './comparison.testkit.ts';
 import { outcomesAt } from './outcomes.ts';
 

@@ -7,7 +7,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { openTestSession, type TestSession } from '#testkit/session/session';
 import type { ComparedOutcome } from '#view/compare';
 import { EN } from '#view/text';
-import { cursorOf } from '../state/comparison.ts';
+import { cursorOf } from '../state/comparison/comparison.ts';
 import { comparisonFor } from './controller.ts';
 import { outcomesAt } from './outcomes.ts';
 

@@ -7,9 +7,9 @@ import { findHarm, outcomeFinder } from '#view/compare';
 import { fileProblemText } from '#view/export';
 import { readAhead } from '#view/summary';
 import type { Catalogue } from '#view/text';
-import { comparisonState, runWithoutScenes } from '../state/comparison.ts';
+import { comparisonState, runWithoutScenes } from '../state/comparison/comparison.ts';
 import { sessionState } from '../state/run-state.ts';
-import { scenesOf } from '../state/scene.ts';
+import { scenesOf } from '../state/scenes/scene.ts';
 import { hasAuthor, shareScene, stageScene } from '../state/stage-scene.ts';
 
 /** `text` is the catalogue for notices. */

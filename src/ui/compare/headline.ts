@@ -6,7 +6,7 @@ import type { Pair, Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
 import { COURSE_WORDS } from '#view/text';
-import type { OpenComparison } from '../state/comparison.ts';
+import type { OpenComparison } from '../state/comparison/comparison.ts';
 import type { StoryPosition } from './use-position.ts';
 
 export interface Headline {

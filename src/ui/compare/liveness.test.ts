@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { presetScenario, readVersus } from '#scenario';
 import { leaderOf, NEW_CLUSTER } from '#sim';
 import { EN } from '#view/text';
-import { withElectionOption } from '../state/election-options.ts';
-import { sideTitles } from '../state/side-titles.ts';
+import { withElectionOption } from '../state/commands/election-options.ts';
+import { sideTitles } from '../state/comparison/side-titles.ts';
 import { choicesFor } from './choices.ts';
 import { compare, framesShown, openCompared, outcomesOf, scenarioOf } from './comparison.testkit.ts';
 

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect } from 'react';
 import { useSession, useText } from '../session-context.tsx';
-import { useComparison } from '../state/comparison.ts';
+import { useComparison } from '../state/comparison/comparison.ts';
 import { useAllowsComparison } from '../state/open-lesson.ts';
 import { comparisonFor } from './controller.ts';
 import { SideScenes } from './side-scene.ts';

@@ -4,7 +4,7 @@ import { currentRoute, LAB, uncoverScreen } from '#page/route.ts';
 import { type CatalogueRule, isRuleName, ruleAddress, ruleName, ruleOfAddress, type Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
-import { storyOf } from '../state/comparison.ts';
+import { storyOf } from '../state/comparison/comparison.ts';
 import { canCoverPage, coveringSession, coverPage } from '../state/cover.ts';
 import { sessionState } from '../state/run-state.ts';
 import { noteClosedWork } from './closed-work.ts';

@@ -5,8 +5,8 @@ import type { Comparison } from '#session';
 import { deliverableFlights, type FrameNumber, lastAtMost, mapPair, type Pair, SIDES, type Side } from '#sim';
 import { type ComparedOutcome, compareOutcomes } from '#view/compare';
 import type { Catalogue } from '#view/text';
-import type { OpenComparison } from '../state/comparison.ts';
-import { cursorOf, runWithoutScenes } from '../state/comparison.ts';
+import type { OpenComparison } from '../state/comparison/comparison.ts';
+import { cursorOf, runWithoutScenes } from '../state/comparison/comparison.ts';
 
 interface LatestOutcome {
   readonly key: string;

@@ -7,7 +7,7 @@ import { gridOf, gridShape, keyOf, layOut } from '#view/space-time';
 import { marksOf } from '#view/step';
 import { EN } from '#view/text';
 import { diagramsOf } from '../stage/space-time/paired.ts';
-import { runWithoutScenes } from '../state/comparison.ts';
+import { runWithoutScenes } from '../state/comparison/comparison.ts';
 import { framesShown, openCompared, outcomesOf } from './comparison.testkit.ts';
 import { closeRule, openRule, runUnderRule } from './open-rule.ts';
 import { outcomesAt } from './outcomes.ts';

@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import { mapPair, SIDES, type Side } from '#sim';
 import { askedMessage, harmMarks, isMessageOfScene, isOnTopic, type StoryPicture, type StorySide, sceneMarks } from '#view/compare';
 import { useText } from '../session-context.tsx';
-import { cursorOf, type OpenComparison, runWithoutScenes } from '../state/comparison.ts';
+import { cursorOf, type OpenComparison, runWithoutScenes } from '../state/comparison/comparison.ts';
 import { type StageFocus, type StageScene, type StoryScene, stageScene } from '../state/stage-scene.ts';
 import { useStoryLayout } from './story-layout.ts';
 import { type Position, usePosition, useTitles } from './use-position.ts';

@@ -13,7 +13,7 @@ import { SelectionAnnouncer } from '../stage/ring/selection-announcer.tsx';
 import { StatusStrip } from '../stage/status/status-strip.tsx';
 import { mainView } from '../stage/views/view-list.ts';
 import { Views } from '../stage/views.tsx';
-import { type OpenComparison, SideContext, stageRoot } from '../state/comparison.ts';
+import { type OpenComparison, SideContext, stageRoot } from '../state/comparison/comparison.ts';
 import { stageScene, useSceneAttributes, useStageScene } from '../state/stage-scene.ts';
 import styles from './compare.module.css';
 import { freeMagnification, magnification, useStoryLayout } from './story-layout.ts';

@@ -5,7 +5,7 @@ import { type CatalogueRule, type PlayedRun, type RuleScene, topicsOfRule } from
 import { type Frame, mapPair, type Pair } from '#sim';
 import { type StoryPicture, storyPicture } from '#view/compare';
 import { roomyRowsSize, type Size, tightRowsSize } from '#view/stage';
-import type { OpenComparison } from '../state/comparison.ts';
+import type { OpenComparison } from '../state/comparison/comparison.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 
 interface StoryLayout extends StoryPicture {

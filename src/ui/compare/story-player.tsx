@@ -7,7 +7,7 @@ import { arrowDirection } from '../controls/arrow-direction.ts';
 import { features } from '../installed-features.ts';
 import { StorySteps } from '../playback/timeline/story-steps.tsx';
 import { SessionContext, useText } from '../session-context.tsx';
-import { storyOf, useComparison } from '../state/comparison.ts';
+import { storyOf, useComparison } from '../state/comparison/comparison.ts';
 import styles from './compare.module.css';
 import { ComparedStage } from './compared-stage.tsx';
 import { comparisonFor } from './controller.ts';

@@ -7,11 +7,11 @@ import type { ComparedHarm, Session } from '#session';
 import { type Difference, type FrameNumber, mapPair, type Pair, type Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import { useSessionState, useText } from '../session-context.tsx';
-import type { OpenComparison } from '../state/comparison.ts';
-import { cursorOf, isBeforeDecision } from '../state/comparison.ts';
+import type { OpenComparison } from '../state/comparison/comparison.ts';
+import { cursorOf, isBeforeDecision } from '../state/comparison/comparison.ts';
+import { sideTitles } from '../state/comparison/side-titles.ts';
 import { useMoreDetail } from '../state/layout.ts';
-import { scenesOf, useScenes } from '../state/scene.ts';
-import { sideTitles } from '../state/side-titles.ts';
+import { scenesOf, useScenes } from '../state/scenes/scene.ts';
 import { useStageScene } from '../state/stage-scene.ts';
 import { outcomeFrames, outcomesAt } from './outcomes.ts';
 

@@ -2,7 +2,7 @@ import { currentRoute, useRoute } from '#page/route.ts';
 import type { CatalogueRule, RuleScene } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { useText } from '../session-context.tsx';
-import type { OpenComparison } from '../state/comparison.ts';
+import type { OpenComparison } from '../state/comparison/comparison.ts';
 import { type Headline, isRuleStated, ruleHeadline } from './headline.ts';
 import type { StoryPosition } from './use-position.ts';
 

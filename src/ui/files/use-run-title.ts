@@ -1,6 +1,6 @@
 import { useSessionState, useText } from '../session-context.tsx';
-import { isBeforeDecision, useComparison, useIsStoryLoading } from '../state/comparison.ts';
-import { useScenes } from '../state/scene.ts';
+import { isBeforeDecision, useComparison, useIsStoryLoading } from '../state/comparison/comparison.ts';
+import { useScenes } from '../state/scenes/scene.ts';
 import { useScenario } from './use-scenario.ts';
 
 /** Returns the title of the open run. A rule's title would answer its story's question, so it waits for the decision. */

@@ -11,5 +11,5 @@ export { RunControls } from '../playback/free-play/run-controls.tsx';
 export { ShowLogsButton } from '../playback/free-play/show-logs.tsx';
 export { ReplacedNotice } from '../playback/narration/replaced-notice.tsx';
 export { Scrubber } from '../playback/timeline/scrubber.tsx';
-export { freePlayStart, useIsFreePlay, useSlide } from '../state/free-play.ts';
+export { freePlayStart, useIsFreePlay, useSlide } from '../state/commands/free-play.ts';
 export { useIsOwnRun } from '../state/open-lesson.ts';

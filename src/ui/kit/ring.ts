@@ -4,4 +4,13 @@ export { useShowClientRoute } from '../stage/ring/labels/client-route.ts';
 export { NodeShape } from '../stage/ring/node/node-shape.tsx';
 export { termStyle } from '../stage/ring/node/term-style.ts';
 export { NodeChooser } from '../stage/views/node-chooser.tsx';
-export { leaveInside, lookInside, useCountsSubsteps, useInside, useIsWatched, useLed, walkInside, walkWith } from '../state/inside.ts';
+export {
+  leaveInside,
+  lookInside,
+  useCountsSubsteps,
+  useInside,
+  useIsWatched,
+  useLed,
+  walkInside,
+  walkWith,
+} from '../state/steps/inside.ts';

@@ -12,7 +12,7 @@ import { barTargetOf } from '../stage/ring/bar-target.ts';
 import { hasMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { isPresenting } from '../state/presenting.ts';
-import { describeStep } from '../state/step.ts';
+import { describeStep } from '../state/steps/step.ts';
 import { changeSidePanel, closeSidePanel, featureOf, revealTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
 import { usePanelFocus } from './panel-focus.ts';
 

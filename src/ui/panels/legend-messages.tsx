@@ -11,8 +11,8 @@ import { dotShape } from '../stage/ring/flight/dot-sprite.ts';
 import { MessageSample } from '../stage/ring/flight/message-body.tsx';
 import { TokenShape } from '../stage/ring/flight/token.tsx';
 import { useContents } from '../stage/ring/flight/use-content.ts';
-import { useShownFrame } from '../state/shown-frame.ts';
 import { useFocus, useIsAsking } from '../state/stage-scene.ts';
+import { useShownFrame } from '../state/steps/shown-frame.ts';
 
 type Words = readonly [name: string, means: string];
 

@@ -16,9 +16,9 @@ import { CauseMark } from '../stage/ring/flight/cause-mark.tsx';
 import { Cell } from '../stage/ring/flight/message-body.tsx';
 import { NodeShape } from '../stage/ring/node/node-shape.tsx';
 import { Tally } from '../stage/tally/tally.tsx';
-import { useShownFrame } from '../state/shown-frame.ts';
 import { useHidesLogs, useStageScene, useStoryPicture } from '../state/stage-scene.ts';
-import { useMarks } from '../state/step.ts';
+import { useShownFrame } from '../state/steps/shown-frame.ts';
+import { useMarks } from '../state/steps/step.ts';
 import { useMessageRows } from './legend-messages.tsx';
 import styles from './legend-panel.module.css';
 

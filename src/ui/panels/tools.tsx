@@ -5,7 +5,7 @@ import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { lazy } from '../controls/loading/lazy.ts';
 import { features } from '../installed-features.ts';
 import { useSetup } from '../session-context.tsx';
-import { useComparison } from '../state/comparison.ts';
+import { useComparison } from '../state/comparison/comparison.ts';
 import type { PageTool, ToolName } from '../tabs.ts';
 
 const RulebookPanel = lazy(async () => (await import('./rulebook/rulebook-panel.tsx')).RulebookPanel);

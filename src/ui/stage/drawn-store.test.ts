@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand';
-import { ARRIVAL_TIME, arrival } from '../state/arrival.ts';
+import { ARRIVAL_TIME, arrival } from '../state/steps/arrival.ts';
 import { createDrawnStore } from './drawn-store.ts';
 
 beforeEach(() => void vi.useFakeTimers());

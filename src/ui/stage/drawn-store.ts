@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { Flight } from '#sim';
-import { ARRIVAL_TIME, arrival } from '../state/arrival.ts';
+import { ARRIVAL_TIME, arrival } from '../state/steps/arrival.ts';
 
 /** A change of one of these ends an arrival at once. */
 const INTERRUPTS = ['cursor', 'playing', 'selection', 'acts', 'runId', 'region', 'view', 'status', 'versus'] as const;

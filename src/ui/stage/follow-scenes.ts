@@ -6,7 +6,7 @@ import type { Session } from '#session';
 import { scriptedView } from '../current-view.ts';
 import { useSession, useSetup } from '../session-context.tsx';
 import { sessionState } from '../state/run-state.ts';
-import { scenesOf } from '../state/scene.ts';
+import { scenesOf } from '../state/scenes/scene.ts';
 
 /** A view that the host has chosen for all scenes. `view` is undefined if `text` names none. */
 export const fixedView = sessionState<{ readonly text?: string | undefined; readonly view?: StageView | undefined }>({});

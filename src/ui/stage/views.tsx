@@ -6,7 +6,7 @@ import { insetHeight } from '#view/stage';
 import { lazy } from '../controls/loading/lazy.ts';
 import { PartBoundary } from '../controls/notices/failure.tsx';
 import { useView } from '../current-view.ts';
-import { SideContext } from '../state/comparison.ts';
+import { SideContext } from '../state/comparison/comparison.ts';
 import { useIsPhone } from '../state/layout.ts';
 import { useSides } from '../state/sides.ts';
 import { useStageScene } from '../state/stage-scene.ts';

@@ -11,8 +11,8 @@ import { currentRoute, LAB, navigate, onRouteChange, type Route, type RouteParam
 import type { CourseId, LinkedLesson, Scenario } from '#scenario';
 import type { Session } from '#session';
 import type { LessonHost } from '../course/lesson/lesson-host.ts';
+import { useIsFreePlay } from './commands/free-play.ts';
 import { RESUME_PRESENTATION } from './covered-stop.ts';
-import { useIsFreePlay } from './free-play.ts';
 import { type StageScene, stageScene } from './stage-scene.ts';
 import { TAKE_OVER_RUN } from './take-over-run.ts';
 

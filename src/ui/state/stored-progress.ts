@@ -1,4 +1,4 @@
-/** Reads and changes the course's progress in the work store. lesson/progress.ts describes its entries. */
+/** Reads and changes the course's progress in the work store. course/lesson/progress/progress.ts describes its entries. */
 import { useSyncExternalStore } from 'react';
 import type { StoredValue } from '#page/storage.ts';
 import { PROGRESS, PROGRESS_KEY, type Progress } from '#page/work/progress.ts';

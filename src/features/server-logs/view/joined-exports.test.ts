@@ -1,4 +1,4 @@
-/** Exports that were cut, joined or repeated give the report of the log itself. `scripts/logs-joined.test.ts` tries this on real logs. */
+/** Exports that were cut, joined or repeated give the report of the log itself. `tests/logs/joined.test.ts` tries this on real logs. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { observedFrames } from '../core/frames/frames.ts';

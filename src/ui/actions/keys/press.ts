@@ -2,7 +2,7 @@
 
 import type { Session } from '#session';
 import { consume } from '../../controls/screen-keys.ts';
-import { secondSessionOf } from '../../state/comparison.ts';
+import { secondSessionOf } from '../../state/comparison/comparison.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { NODE_ACTIONS } from '../node-actions.ts';
 import { runShortcut } from '../run-shortcut.ts';

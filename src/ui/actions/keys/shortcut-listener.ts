@@ -7,8 +7,8 @@ import { notePointedMark } from '../../controls/pointed-mark.ts';
 import { goesToScreenFirst, pressScreenKey, routeKey } from '../../controls/screen-keys.ts';
 import { isTextField } from '../../controls/text-field.ts';
 import { useSession } from '../../session-context.tsx';
-import { leaveInside, nodeInside } from '../../state/inside.ts';
 import { isPresenting } from '../../state/presenting.ts';
+import { leaveInside, nodeInside } from '../../state/steps/inside.ts';
 import { dropDrawingTool, isDrawing } from '../../state/tools/drawing-tool.ts';
 import { press } from './press.ts';
 

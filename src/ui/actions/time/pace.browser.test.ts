@@ -10,8 +10,8 @@ import { translatedBeats } from '#testkit/scenario/played-preset';
 import { openTestSession } from '#testkit/session/session';
 import { isolateCommand } from '#view/network';
 import { NARRATOR_PART } from '../../state/language/narrator.ts';
-import { followOwnScenes } from '../../state/own-scenes.ts';
-import { notedScenes, setScenes } from '../../state/scene.ts';
+import { followOwnScenes } from '../../state/scenes/own-scenes.ts';
+import { notedScenes, setScenes } from '../../state/scenes/scene.ts';
 import { playOn } from './play.ts';
 import { playToNextScene, replay } from './scenes.ts';
 

@@ -1,7 +1,7 @@
 /** Moving by scenes, both the scenario's and those of the user's commands. */
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { authoredScenesOf, ownScenesOf, reachedStep, replayStart } from '../../state/own-scenes.ts';
+import { authoredScenesOf, ownScenesOf, reachedStep, replayStart } from '../../state/scenes/own-scenes.ts';
 
 function nextAuthoredScene(session: Session): FrameNumber | undefined {
   const { cursor } = session.store.getState();

@@ -3,8 +3,8 @@ import { framesOfActs } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { hasEnded } from '#view/narrator/range';
-import { secondSessionOf } from '../../state/comparison.ts';
-import { narratedRun } from '../../state/step.ts';
+import { secondSessionOf } from '../../state/comparison/comparison.ts';
+import { narratedRun } from '../../state/steps/step.ts';
 
 /** Returns true if the playhead has reached the outcome of the last command. `changedAt` is the step at which the slide was changed. */
 export function hasShownOutcome(session: Session, changedAt: FrameNumber): boolean {

@@ -5,10 +5,10 @@ import type { Comparison, Session } from '#session';
 import { deliverableFlights, type Frame } from '#sim';
 import { outcomeSearch, toldOutcomeAt } from '#view/narrator/range';
 import { hasOutcomes } from '#view/summary';
-import { giveCommand } from '../../state/allowed-commands.ts';
-import { comparisonState } from '../../state/comparison.ts';
-import { sceneLoading } from '../../state/scene.ts';
-import { narratedRun } from '../../state/step.ts';
+import { giveCommand } from '../../state/commands/allowed-commands.ts';
+import { comparisonState } from '../../state/comparison/comparison.ts';
+import { sceneLoading } from '../../state/scenes/scene.ts';
+import { narratedRun } from '../../state/steps/step.ts';
 import { revealTab } from '../../tabs.ts';
 import { waitingMessages } from './step.ts';
 

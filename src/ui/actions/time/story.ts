@@ -1,6 +1,6 @@
 /** Moving through the scenes of a rule's story. */
 import type { Session } from '#session';
-import { shownSide, storyOf } from '../../state/comparison.ts';
+import { shownSide, storyOf } from '../../state/comparison/comparison.ts';
 
 /** Goes to the next or the previous scene of a rule's story. Resolves to false if there is none. */
 export async function turnStory(session: Session, direction: 1 | -1): Promise<boolean> {

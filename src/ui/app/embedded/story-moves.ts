@@ -5,9 +5,9 @@ import { playOrPause } from '../../actions/time/play.ts';
 import { type KeyEffect, useScreenKeys } from '../../controls/screen-keys.ts';
 import { frameAt } from '../../playback/timeline/compared-places.ts';
 import { useSession } from '../../session-context.tsx';
-import { comparisonState, cursorOf, storyOf } from '../../state/comparison.ts';
-import { walkInside } from '../../state/inside.ts';
+import { comparisonState, cursorOf, storyOf } from '../../state/comparison/comparison.ts';
 import { sessionState } from '../../state/run-state.ts';
+import { walkInside } from '../../state/steps/inside.ts';
 import { goTo, story } from './story.ts';
 import { type Place, placeShown, type StoryRange } from './story-range.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { bookmarksOf, encodeLink, readScenarioFile, runScenarioFile } from '#scenario';
 import { leaderOf } from '#sim';
-import { comparisonState } from '../../state/comparison.ts';
+import { comparisonState } from '../../state/comparison/comparison.ts';
 import { openFigure } from './story.testkit.ts';
 import { resetStory } from './story.ts';
 import { isAtStoryEnd, playStoryOrPause, stepStory, yieldToHost } from './story-moves.ts';

@@ -2,14 +2,14 @@
 import type { Scenario } from '#scenario';
 import { delay, isSameRun, type Session } from '#session';
 import { frameAt } from '../../playback/timeline/compared-places.ts';
-import { comparisonState, cursorOf } from '../../state/comparison.ts';
+import { comparisonState, cursorOf } from '../../state/comparison/comparison.ts';
 import { whenLanguageIsLoaded } from '../../state/language/language.ts';
 import { NARRATOR_PART } from '../../state/language/narrator.ts';
 import { openedLesson } from '../../state/open-lesson.ts';
-import { loadPresetScenes } from '../../state/preset-scenes.ts';
-import { publishScenes, stageScenesOf } from '../../state/publish-scenes.ts';
 import { runState, sessionState } from '../../state/run-state.ts';
-import { scenesOf } from '../../state/scene.ts';
+import { loadPresetScenes } from '../../state/scenes/preset-scenes.ts';
+import { publishScenes, stageScenesOf } from '../../state/scenes/publish-scenes.ts';
+import { scenesOf } from '../../state/scenes/scene.ts';
 import { type ChosenRange, computeAhead, findRange, type Place, placeShown, type StoryRange } from './story-range.ts';
 
 /** In milliseconds. */

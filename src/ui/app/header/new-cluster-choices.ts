@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { type ClusterSetup, NEW_CLUSTER, programDefaults } from '#sim';
 import { clusterWithSites, draftOf, isRetimed, retimed, type SiteDraft, withoutLearners } from '#view/sites';
-import { withStickiness } from '../../state/election-options.ts';
+import { withStickiness } from '../../state/commands/election-options.ts';
 import { type Groups, ONE_GROUP, setupOf } from './even-regions.ts';
 import { type ClusterKind, serverOptions } from './new-cluster-fields.tsx';
 

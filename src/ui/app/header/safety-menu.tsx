@@ -6,9 +6,9 @@ import type { Catalogue } from '#view/text';
 import { Icon } from '../../controls/icon.tsx';
 import { Menu } from '../../controls/menu.tsx';
 import { useSetup, useText } from '../../session-context.tsx';
-import { useComparison } from '../../state/comparison.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
 import { useIsDesktop, useIsNarrow } from '../../state/layout.ts';
-import { useShownFrame } from '../../state/shown-frame.ts';
+import { useShownFrame } from '../../state/steps/shown-frame.ts';
 import { SafetyList } from './safety-list.tsx';
 import styles from './top-bar.module.css';
 

@@ -15,8 +15,8 @@ import { WithRing } from '../../stage/ring/with-ring.tsx';
 import { editedCaption } from '../../state/captions/captions.ts';
 import { useIsUprightPhone } from '../../state/layout.ts';
 import { type OpenLesson, useLesson } from '../../state/open-lesson.ts';
-import { hasCommandsAfter } from '../../state/own-scenes.ts';
-import { useScenes } from '../../state/scene.ts';
+import { hasCommandsAfter } from '../../state/scenes/own-scenes.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import styles from './caption.module.css';
 

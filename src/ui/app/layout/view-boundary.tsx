@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { PartBoundary } from '../../controls/notices/failure.tsx';
 import { useView } from '../../current-view.ts';
-import { useComparison } from '../../state/comparison.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
 
 export function ViewBoundary({ children }: { readonly children: ReactNode }): ReactNode {
   const { name } = useView();

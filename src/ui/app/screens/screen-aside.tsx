@@ -1,8 +1,8 @@
 /** The body of a screen that stands beside the stage. On a phone it is below the stage, and the page scrolls between them. */
 import type { ReactNode } from 'react';
 import { focusContent } from '../../controls/offer-focus.ts';
-import { useAnnounceAside } from '../../state/aside.ts';
-import { useScreenIsReady } from '../../state/pending-stage.ts';
+import { useAnnounceAside } from '../../state/room/aside.ts';
+import { useScreenIsReady } from '../../state/room/pending-stage.ts';
 import styles from './screen-aside.module.css';
 
 interface ScreenAsideProps {

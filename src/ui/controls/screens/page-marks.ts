@@ -3,11 +3,11 @@
 import { type RefObject, useEffect } from 'react';
 import type { Session } from '#session';
 import { useSession } from '../../session-context.tsx';
-import { arrival, isArriving } from '../../state/arrival.ts';
-import { secondSessionOf, useIsStoryLoading } from '../../state/comparison.ts';
-import { useIsStagePending } from '../../state/pending-stage.ts';
-import { loadPresetScenes } from '../../state/preset-scenes.ts';
-import { useIsWholeScreen } from '../../state/ring-first.tsx';
+import { secondSessionOf, useIsStoryLoading } from '../../state/comparison/comparison.ts';
+import { useIsStagePending } from '../../state/room/pending-stage.ts';
+import { useIsWholeScreen } from '../../state/room/ring-first.tsx';
+import { loadPresetScenes } from '../../state/scenes/preset-scenes.ts';
+import { arrival, isArriving } from '../../state/steps/arrival.ts';
 
 /** Puts the attributes on `root`. This is a component so that a change of what it waits for renders nothing else. */
 export function StateAttributes({ root }: { readonly root: RefObject<HTMLElement | null> }): null {

@@ -10,6 +10,7 @@ import { useWords } from '../../feature-text.ts';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
 import { type Activity, activitiesOf, type Chapter } from '../content/chapters/chapters.ts';
+import { builtInFile } from '../lesson/course-content.ts';
 import {
   type ActivityStatus,
   chapterProgress,
@@ -17,9 +18,8 @@ import {
   firstAnswers,
   lessonToResume,
   statusOf,
-} from '../lesson/chapter-progress.ts';
-import { builtInFile } from '../lesson/course-content.ts';
-import { useProgress } from '../lesson/progress.ts';
+} from '../lesson/progress/chapter-progress.ts';
+import { useProgress } from '../lesson/progress/progress.ts';
 import { lessonLink } from '../lesson/titles.ts';
 import styles from './learn.module.css';
 

@@ -11,7 +11,7 @@ import { useWords } from '../../feature-text.ts';
 import { features } from '../../installed-features.ts';
 import { useText } from '../../session-context.tsx';
 import { openLesson } from '../../state/open-lesson.ts';
-import { masteredKinds, nextRound, stepReached, useProgress } from '../lesson/progress.ts';
+import { masteredKinds, nextRound, stepReached, useProgress } from '../lesson/progress/progress.ts';
 import { lessonLink } from '../lesson/titles.ts';
 import styles from './learn.module.css';
 

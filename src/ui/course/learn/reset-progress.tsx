@@ -6,7 +6,7 @@ import { COURSE_WORDS } from '#view/text';
 import { Button } from '../../controls/button.tsx';
 import { useWords } from '../../feature-text.ts';
 import { restoreProgress } from '../../state/stored-progress.ts';
-import { forgetProgress, hasProgress, type Progress, useProgress } from '../lesson/progress.ts';
+import { forgetProgress, hasProgress, type Progress, useProgress } from '../lesson/progress/progress.ts';
 
 const useErased = create<{ readonly erased: Progress | undefined }>(() => ({ erased: undefined }));
 

@@ -8,7 +8,7 @@ import { Button } from '../../controls/button.tsx';
 import { useWords } from '../../feature-text.ts';
 import type { OpenLesson } from '../../state/open-lesson.ts';
 import { chapterOf, listedEditionOf } from '../content/chapters/chapters.ts';
-import type { ChapterPlace } from './chapter-progress.ts';
+import type { ChapterPlace } from './progress/chapter-progress.ts';
 
 export function openChapter({ chapter, after, section }: ChapterPlace): void {
   const parameters = { chapter: chapter.id, ...(after && { after }), ...(section && { section }) };

@@ -7,8 +7,8 @@ import { useText } from '../../session-context.tsx';
 import { type OpenLesson, openLesson } from '../../state/open-lesson.ts';
 import { DecisionQuestion } from '../decision/question.tsx';
 import type { OpenRun } from './course-run.ts';
-import { keepMistake } from './first-mistakes.ts';
-import { answerKept, keepFirstTry, kindToMaster, reach } from './progress.ts';
+import { keepMistake } from './progress/first-mistakes.ts';
+import { answerKept, keepFirstTry, kindToMaster, reach } from './progress/progress.ts';
 
 interface DecisionStepProps {
   readonly run: OpenRun;

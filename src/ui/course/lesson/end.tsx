@@ -19,10 +19,10 @@ import { leaveLesson, openLesson } from '../../state/open-lesson.ts';
 import { ContinueChapter, placeInChapter } from './continue-chapter.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
-import { mistakeKept } from './first-mistakes.ts';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
-import { answerKept, nextRound, useProgress } from './progress.ts';
+import { mistakeKept } from './progress/first-mistakes.ts';
+import { answerKept, nextRound, useProgress } from './progress/progress.ts';
 import { lessonLink, nextTitleOf } from './titles.ts';
 
 export function End({ run }: { readonly run: OpenRun }) {

@@ -5,7 +5,7 @@ import { ReplacedNotice } from '../../playback/narration/replaced-notice.tsx';
 import { Strip } from '../../playback/narration/strip.tsx';
 import { useSession } from '../../session-context.tsx';
 import { WithRing } from '../../stage/ring/with-ring.tsx';
-import { useComparison } from '../../state/comparison.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
 import styles from './lesson.module.css';
 
 export function FreePlay(): ReactNode {

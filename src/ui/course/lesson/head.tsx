@@ -8,7 +8,7 @@ import { CloseButton } from './close-button.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import styles from './lesson.module.css';
-import { answerKept } from './progress.ts';
+import { answerKept } from './progress/progress.ts';
 import { titleOf } from './titles.ts';
 
 interface HeadProps {

@@ -7,7 +7,7 @@ import { SET_UP_QUESTIONS } from '#view/text';
 import { useKeepsLogsHidden } from '../../playback/free-play/show-logs.tsx';
 import { useSession } from '../../session-context.tsx';
 import { endViewChoice } from '../../stage/follow-scenes.ts';
-import { useIsFreePlay } from '../../state/free-play.ts';
+import { useIsFreePlay } from '../../state/commands/free-play.ts';
 import { pointAtLogs, type StageScene, useShowScene } from '../../state/stage-scene.ts';
 
 interface ShownStep {

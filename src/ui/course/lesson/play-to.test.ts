@@ -3,11 +3,11 @@ import '#testkit/page-features';
 import { afterEach, expect, test, vi } from 'vitest';
 import { EN } from '#view/text';
 import { openCompared } from '../../compare/comparison.testkit.ts';
-import { cursorOf } from '../../state/comparison.ts';
+import { cursorOf } from '../../state/comparison/comparison.ts';
 import { stageScene } from '../../state/stage-scene.ts';
-import { played } from './lesson-of-link.testkit.ts';
-import { lessonOfLink } from './lesson-of-link.ts';
-import { NETWORKS } from './networks.testkit.ts';
+import { played } from './from-run/lesson-of-link.testkit.ts';
+import { lessonOfLink } from './from-run/lesson-of-link.ts';
+import { NETWORKS } from './from-run/networks.testkit.ts';
 import { playTo } from './play-to.ts';
 
 await vi.hoisted(async () => (await import('#testkit/ui/state/without-browser')).withoutBrowser());

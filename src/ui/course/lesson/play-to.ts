@@ -3,7 +3,7 @@ import { COURSE, type CourseRun, PRESETS } from '#scenario';
 import { isSameRun, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { highestTerm, REPETITION, skipTo } from '../../stage/skip/skip.ts';
-import { comparisonState, cursorOf } from '../../state/comparison.ts';
+import { comparisonState, cursorOf } from '../../state/comparison/comparison.ts';
 
 /** Seconds in which the run comes from one step to the next. */
 const PLAYED_IN = 4;

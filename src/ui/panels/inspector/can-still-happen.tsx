@@ -10,7 +10,7 @@ import type { Catalogue } from '#view/text';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
 import { useLesson } from '../../state/open-lesson.ts';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
-import { narratedRun } from '../../state/step.ts';
+import { narratedRun } from '../../state/steps/step.ts';
 import styles from './panels.module.css';
 
 /** An answer, and the sentences that support it. */

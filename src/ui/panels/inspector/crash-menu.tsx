@@ -6,7 +6,7 @@ import type { CrashChoice } from '#view/inspector';
 import { fateOf, longestTear, lossText, pendingWrites, TEAR_STEP } from '#view/inspector';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { giveCommand } from '../../state/allowed-commands.ts';
+import { giveCommand } from '../../state/commands/allowed-commands.ts';
 import { useDiskPicture } from './disk-picture.ts';
 import styles from './node-faults.module.css';
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { type Frame, type MessageId, nodeOf } from '#sim';
 import { useFrame, useSessionState, useText } from '../../session-context.tsx';
-import { useStep } from '../../state/step.ts';
+import { useStep } from '../../state/steps/step.ts';
 import { EntryDetail } from './entry-detail.tsx';
 import { EventDetail } from './event-detail.tsx';
 import { LinkDetail } from './link-detail.tsx';

@@ -4,7 +4,7 @@ import { optionConflict } from '#scenario';
 import { type ClusterSetup, ignoresRivals } from '#sim';
 import { Option } from '../../controls/screens/option.tsx';
 import { useSession, useSetup, useText } from '../../session-context.tsx';
-import { ELECTION_OPTIONS, type ElectionOption, withElectionOption } from '../../state/election-options.ts';
+import { ELECTION_OPTIONS, type ElectionOption, withElectionOption } from '../../state/commands/election-options.ts';
 import { useChallengeRule } from '../../state/stage-scene.ts';
 import { changeCluster } from '../rulebook/switching.ts';
 import styles from './panels.module.css';

@@ -2,7 +2,7 @@
 
 import { Button } from '../../controls/button.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { describeEvent } from '../../state/step.ts';
+import { describeEvent } from '../../state/steps/step.ts';
 import { Fact } from './cluster-panel.tsx';
 import styles from './panels.module.css';
 

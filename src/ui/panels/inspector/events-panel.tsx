@@ -9,11 +9,11 @@ import { placeAtMost } from '#view/timeline';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useCauses } from '../../stage/ring/flight/causes.ts';
 import type { Cause } from '../../stage/ring/flight/flight-mark.tsx';
-import { useHeartbeats } from '../../state/heartbeats.ts';
 import { useMoreDetail } from '../../state/layout.ts';
-import { useScenes } from '../../state/scene.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
-import { describeEvent, narratedRun } from '../../state/step.ts';
+import { useHeartbeats } from '../../state/steps/heartbeats.ts';
+import { describeEvent, narratedRun } from '../../state/steps/step.ts';
 import { NotYet } from '../why/not-yet.tsx';
 import styles from './events-panel.module.css';
 

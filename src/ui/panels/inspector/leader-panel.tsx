@@ -9,7 +9,7 @@ import type { Catalogue } from '#view/text';
 import { EtcdOnly } from '../../controls/etcd-only.tsx';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { WindowSlots } from '../../stage/log/row-end.tsx';
-import { useShownFrame } from '../../state/shown-frame.ts';
+import { useShownFrame } from '../../state/steps/shown-frame.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import styles from './panels.module.css';
 import { ProgressMachine } from './progress-machine.tsx';

@@ -15,7 +15,7 @@ import {
 import { CommandButton } from '../../actions/buttons.tsx';
 import { useTypeName } from '../../controls/notices/type-names.ts';
 import { useSession, useText } from '../../session-context.tsx';
-import { giveCommand, useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive, useIsForbidden } from '../../state/commands/allowed-commands.ts';
 import styles from './link-filter.module.css';
 
 interface LinkFilterProps {

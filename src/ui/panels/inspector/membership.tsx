@@ -7,8 +7,8 @@ import { ActionButton, CommandButton } from '../../actions/buttons.tsx';
 import { useActionContext } from '../../actions/context.ts';
 import { JOINING_ACTIONS, refusalByEtcd } from '../../actions/membership-actions.ts';
 import { useFrame, useText } from '../../session-context.tsx';
-import { useIsForbidden } from '../../state/allowed-commands.ts';
-import { usePicks } from '../../state/picks.ts';
+import { useIsForbidden } from '../../state/commands/allowed-commands.ts';
+import { usePicks } from '../../state/commands/picks.ts';
 import styles from './panels.module.css';
 
 const TRANSITIONS: readonly ConfChangeTransition[] = [

@@ -12,7 +12,7 @@ import { EntryCellView } from '../../stage/log/entry-cell.tsx';
 import { AskWhatIf } from '../../stage/menus/ask-what-if.tsx';
 import { useMessageNaming } from '../../state/language/message-naming.ts';
 import { useMoreDetail } from '../../state/layout.ts';
-import { useStep } from '../../state/step.ts';
+import { useStep } from '../../state/steps/step.ts';
 import { Fact } from './cluster-panel.tsx';
 import { KindChip } from './kind-chip.tsx';
 import styles from './panels.module.css';

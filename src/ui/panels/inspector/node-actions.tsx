@@ -13,7 +13,7 @@ import { useOfferedCommands } from '../../playback/commands/offered.ts';
 import { nodeFaults } from '../../playback/commands/shown-faults.ts';
 import { useSession, useText } from '../../session-context.tsx';
 import { type MenuPlace, StageMenu } from '../../stage/menus/stage-menu.tsx';
-import { useCanGive } from '../../state/allowed-commands.ts';
+import { useCanGive } from '../../state/commands/allowed-commands.ts';
 import { CrashMenu } from './crash-menu.tsx';
 import { MembershipActions } from './membership.tsx';
 import { NodeFaults } from './node-faults.tsx';

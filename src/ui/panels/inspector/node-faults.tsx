@@ -7,7 +7,7 @@ import { FAULT_OFFERS, faultBar, MACHINE_FAULTS } from '#view/faults';
 import type { Catalogue } from '#view/text';
 import { CommandButton } from '../../actions/buttons.tsx';
 import { useSetup, useText } from '../../session-context.tsx';
-import { useIsForbidden } from '../../state/allowed-commands.ts';
+import { useIsForbidden } from '../../state/commands/allowed-commands.ts';
 import styles from './node-faults.module.css';
 import { Reports } from './node-faults-reports.tsx';
 

@@ -10,7 +10,7 @@ import type { NodeReach } from '#view/network';
 import { groupColumns, groupsFrom, groupsOf, placesOf, reachOf } from '#view/network';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { giveCommand } from '../../state/allowed-commands.ts';
+import { giveCommand } from '../../state/commands/allowed-commands.ts';
 import styles from './groups-panel.module.css';
 
 export function GroupsTable({ frame }: { readonly frame: Frame }) {

@@ -9,7 +9,7 @@ import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
 import { WhatIf } from '../../stage/menus/what-if.tsx';
-import { useCanGive, useIsForbidden } from '../../state/allowed-commands.ts';
+import { useCanGive, useIsForbidden } from '../../state/commands/allowed-commands.ts';
 import { KindChip } from '../inspector/kind-chip.tsx';
 import styles from './inbox-panel.module.css';
 

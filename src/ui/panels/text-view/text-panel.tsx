@@ -8,10 +8,10 @@ import { lazy } from '../../controls/loading/lazy.ts';
 import { features } from '../../installed-features.ts';
 import { SessionContext, useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
 import { useChartLines } from '../../stage/status/status-strip.tsx';
-import { useComparison } from '../../state/comparison.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
 import { useFocus, useIsQuestionOpen, useStageScene } from '../../state/stage-scene.ts';
-import { useMarkFilter, useMarks, useStep } from '../../state/step.ts';
-import { useViewLines } from '../../state/view-description.ts';
+import { useMarkFilter, useMarks, useStep } from '../../state/steps/step.ts';
+import { useViewLines } from '../../state/steps/view-description.ts';
 import styles from './text-panel.module.css';
 
 /** What happens inside a node. */

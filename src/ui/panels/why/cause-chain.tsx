@@ -8,8 +8,8 @@ import type { ChainLink, ChainRoot, Passage } from '#view/why';
 import { causeChain, foldChain } from '#view/why';
 import { useWords } from '../../feature-text.ts';
 import { useSession } from '../../session-context.tsx';
-import { useCausality } from '../../state/causality.ts';
-import { describeEvent } from '../../state/step.ts';
+import { useCausality } from '../../state/steps/causality.ts';
+import { describeEvent } from '../../state/steps/step.ts';
 import styles from './why.module.css';
 
 export function CauseChain({ frame }: { readonly frame: Frame }) {

@@ -4,8 +4,8 @@ import { WHY_WORDS } from '#view/text';
 import { type TimeSpent, timeSpentAt } from '#view/why';
 import { useWords } from '../../feature-text.ts';
 import { useSession } from '../../session-context.tsx';
-import { useReachedStep } from '../../state/asking.ts';
-import { useStep } from '../../state/step.ts';
+import { useReachedStep } from '../../state/steps/asking.ts';
+import { useStep } from '../../state/steps/step.ts';
 import styles from './time-bars.module.css';
 import why from './why.module.css';
 

@@ -6,7 +6,7 @@ import { questionText } from '#view/why';
 import { TextButton } from '../../controls/button.tsx';
 import { useWords } from '../../feature-text.ts';
 import { useFrame, useSession } from '../../session-context.tsx';
-import { askWhyNot, useHasKnownRules } from '../../state/asking.ts';
+import { askWhyNot, useHasKnownRules } from '../../state/steps/asking.ts';
 
 export function WhyNotButton({ question }: { readonly question: Question }) {
   const text = useWords(WHY_WORDS);

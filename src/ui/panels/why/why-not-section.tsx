@@ -7,7 +7,7 @@ import type { Check, CheckGroup, Question, WhyNot } from '#view/why';
 import { groundOfRule, questionsFor, questionText, whyNot } from '#view/why';
 import { useWords } from '../../feature-text.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '../../session-context.tsx';
-import { chooseQuestion, useAsking } from '../../state/asking.ts';
+import { chooseQuestion, useAsking } from '../../state/steps/asking.ts';
 import { jumpTo } from './cause-chain.tsx';
 import { SourceText } from './grounds.tsx';
 import styles from './why.module.css';

@@ -3,7 +3,7 @@
 import type { NodeId } from '#raft';
 import type { Command } from '#sim';
 import { useSetup } from '../../session-context.tsx';
-import { isAllowed } from '../../state/allowed-commands.ts';
+import { isAllowed } from '../../state/commands/allowed-commands.ts';
 import { useChallengeRule } from '../../state/stage-scene.ts';
 
 /** An example of each kind of command. */

@@ -3,8 +3,8 @@ import { type ReactNode, useEffect } from 'react';
 import { groupsAfterLasso } from '#view/network';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { giveCommand } from '../../state/allowed-commands.ts';
-import { clearPicks, usePicks } from '../../state/picks.ts';
+import { giveCommand } from '../../state/commands/allowed-commands.ts';
+import { clearPicks, usePicks } from '../../state/commands/picks.ts';
 import { useSides } from '../../state/sides.ts';
 import { dropDrawingTool } from '../../state/tools/drawing-tool.ts';
 

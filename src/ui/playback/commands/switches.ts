@@ -1,8 +1,8 @@
 /** The two switches that keep a cluster busy: steady writes and random faults. */
 import type { Session } from '#session';
 import { type ClusterSetup, type Command, type Frame, LIMITS } from '#sim';
-import { playAfterCommand } from '../../state/play-after-command.ts';
-import { randomFaults } from '../../state/random-faults.ts';
+import { playAfterCommand } from '../../state/commands/play-after-command.ts';
+import { randomFaults } from '../../state/commands/random-faults.ts';
 
 /** Returns the command that starts the steady client, or stops it if it is running. */
 export function steadyWritesCommand({ tick, heartbeatTick }: ClusterSetup, { steady }: Frame): Command {

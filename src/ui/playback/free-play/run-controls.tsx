@@ -8,7 +8,7 @@ import { TIME_ACTIONS } from '../../actions/time-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useComparison } from '../../state/comparison.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
 import { CompareButton } from '../commands/compare-button.tsx';
 import { ModeSwitch, useIsManual, WaitingMessageButtons } from './manual-controls.tsx';
 import { SkipButton } from './skip-button.tsx';

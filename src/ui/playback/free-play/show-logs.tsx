@@ -3,8 +3,8 @@
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { useComparison } from '../../state/comparison.ts';
-import { useIsFreePlay } from '../../state/free-play.ts';
+import { useIsFreePlay } from '../../state/commands/free-play.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
 import { sessionState } from '../../state/run-state.ts';
 import { useHidesLogs } from '../../state/stage-scene.ts';
 

@@ -4,7 +4,7 @@ import { canSkipToOutcome } from '../../actions/time/skip.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { challengeControls } from '../../state/challenge-controls.ts';
+import { challengeControls } from '../../state/commands/challenge-controls.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 
 /** A hidden button keeps its place. It is shown nevertheless while it leads to a challenge's verdict. */

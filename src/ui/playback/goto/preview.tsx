@@ -2,7 +2,7 @@
 
 import { GOAL_EXAMPLES, GOAL_KINDS, type Goal, type GoalPlace } from '#view/time';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useStep } from '../../state/step.ts';
+import { useStep } from '../../state/steps/step.ts';
 import styles from './goto-dialog.module.css';
 
 interface PreviewProps {

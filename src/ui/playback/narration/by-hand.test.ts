@@ -4,7 +4,7 @@ import { sampleSize } from '#testkit/sample';
 import { commandScenesOf } from '#view/narrator/range';
 import { EN } from '#view/text';
 import { markOf } from '#view/timeline';
-import { ownCommandsOf } from '../../state/scene-source.ts';
+import { ownCommandsOf } from '../../state/scenes/scene-source.ts';
 import { FIGURE_7, figure7ByHand, generatedRun, manualRun, replayOf } from './by-hand.testkit.ts';
 import { narratedRun, playHeadlines } from './playback.testkit.ts';
 import { playbackNarration } from './playback-narration.ts';

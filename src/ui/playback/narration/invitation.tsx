@@ -7,7 +7,7 @@ import { actionContext } from '../../actions/context.ts';
 import { STAGE_ACTIONS } from '../../actions/stage-actions.ts';
 import { Button } from '../../controls/button.tsx';
 import { useFrame, useSession, useText } from '../../session-context.tsx';
-import { giveCommand } from '../../state/allowed-commands.ts';
+import { giveCommand } from '../../state/commands/allowed-commands.ts';
 import { useLesson } from '../../state/open-lesson.ts';
 import { doAct } from './acts.ts';
 

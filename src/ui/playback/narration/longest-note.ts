@@ -4,7 +4,7 @@ import { openingScenario } from '#scenario';
 import { loadedPreset } from '#session';
 import { lettersOf } from '#view/drawing';
 import { useSession, useSessionState } from '../../session-context.tsx';
-import { useScenes } from '../../state/scene.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 
 /** Returns undefined for a run without notes. Every preset has notes, so it gets an empty one until its scenes are known. */
 export function useLongestNote(): string | undefined {

@@ -4,7 +4,7 @@ import { hasNextScene, playToNextScene } from '../../actions/time/scenes.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useScenes } from '../../state/scene.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 
 interface NextSceneButtonProps {
   readonly className?: string | undefined;

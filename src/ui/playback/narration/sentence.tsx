@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect } from 'react';
 import type { Sentence as SentenceValue } from '#view/text';
 import { useSession } from '../../session-context.tsx';
-import { pointedMention } from '../../state/highlight.ts';
+import { pointedMention } from '../../state/steps/highlight.ts';
 import styles from './story.module.css';
 
 export function Sentence({ children: sentence }: { readonly children: SentenceValue }): ReactNode {

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { showsPlayback } from '#session';
 import { Announcer } from '../../controls/notices/announcer.tsx';
 import { useSessionState } from '../../session-context.tsx';
-import { useViewDescription } from '../../state/view-description.ts';
+import { useViewDescription } from '../../state/steps/view-description.ts';
 import type { ShownNarration } from './use-narration.ts';
 
 interface StepAnnouncerProps {

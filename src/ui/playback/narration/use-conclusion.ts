@@ -1,5 +1,5 @@
 import { useSessionState } from '../../session-context.tsx';
-import { useScenes } from '../../state/scene.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 
 /** True while the run is paused at the last of several scenes, if that has a note and the user has not continued the run after it. */
 export function useIsAtConclusion(): boolean {

@@ -1,6 +1,6 @@
 import { differenceAt, differenceText } from '#view/differences';
 import { useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { useStep } from '../../state/step.ts';
+import { useStep } from '../../state/steps/step.ts';
 
 /** Returns the "In etcd, …; in the paper, …" sentence for the step shown. Undefined during playback, where it would flicker. */
 export function useDifference(): string | undefined {

@@ -1,10 +1,10 @@
 /** The invitation to a newcomer, while a healthy cluster plays on, and at the last scene of the first election. */
 import type { Invitation } from '#view/step';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
+import { randomFaults } from '../../state/commands/random-faults.ts';
 import { isUntouchedOpening } from '../../state/first-visit.ts';
-import { randomFaults } from '../../state/random-faults.ts';
-import { useScene } from '../../state/scene.ts';
-import { narratedRun } from '../../state/step.ts';
+import { useScene } from '../../state/scenes/scene.ts';
+import { narratedRun } from '../../state/steps/step.ts';
 import { hasRoomToInvite, invitationAt, offerToJoin } from './choose-invitation.ts';
 import type { ShownNarration } from './use-narration.ts';
 

@@ -8,7 +8,7 @@ import { skipToOutcome } from '../../actions/time/skip.ts';
 import { Button } from '../../controls/button.tsx';
 import { useBox } from '../../controls/use-box.ts';
 import { SessionContext, useSession, useSessionState, useText } from '../../session-context.tsx';
-import type { OpenComparison } from '../../state/comparison.ts';
+import type { OpenComparison } from '../../state/comparison/comparison.ts';
 import { useIsNarrow } from '../../state/layout.ts';
 import { useRunIndex } from '../../state/run-index.ts';
 import { useStageScene } from '../../state/stage-scene.ts';

@@ -8,8 +8,8 @@ import type { FrameNumber, Moment } from '#sim';
 import { momentHeadline } from '#view/step';
 import { markOf, type TimelineMark } from '#view/timeline';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import { useScenes } from '../../state/scene.ts';
-import { narratedRun } from '../../state/step.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
+import { narratedRun } from '../../state/steps/step.ts';
 
 /** A long run has many more marks than fit on the line, so a name is computed only when it is needed. */
 export type AnyMark = TimelineMark & { readonly name: () => string };

@@ -5,7 +5,7 @@ import { turnStory } from '../../actions/time/story.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
-import type { OpenComparison } from '../../state/comparison.ts';
+import type { OpenComparison } from '../../state/comparison/comparison.ts';
 import styles from './compared-timeline.module.css';
 
 export function StorySteps({ open: { comparison, story = [] } }: { readonly open: OpenComparison }): ReactNode {

@@ -2,7 +2,7 @@
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import type { StagePlan } from '#view/stage';
 import { useSession, useText } from '../../session-context.tsx';
-import { RING_SHARE, setRingShare } from '../../state/ring-share.ts';
+import { RING_SHARE, setRingShare } from '../../state/room/ring-share.ts';
 import styles from './board.module.css';
 
 /** The percentage points that each key adds to the ring's share. */

@@ -4,7 +4,7 @@ import { MOST_IN_BANDS } from '#view/stage';
 import { pointsAt } from '#view/step';
 import { useView } from '../../current-view.ts';
 import { useSessionState } from '../../session-context.tsx';
-import { useScenes } from '../../state/scene.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 import { useSides } from '../../state/sides.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 import { Board } from './board.tsx';

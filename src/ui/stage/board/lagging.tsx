@@ -5,9 +5,9 @@ import type { Flight } from '#sim';
 import { CANVAS_ABOVE, FOCUS_ABOVE } from '#view/stage';
 import { marksOf } from '#view/step';
 import { useSession } from '../../session-context.tsx';
-import { SideContext, storyOf } from '../../state/comparison.ts';
+import { SideContext, storyOf } from '../../state/comparison/comparison.ts';
 import { StoreContext } from '../../state/context/use-session.ts';
-import { describeStep } from '../../state/step.ts';
+import { describeStep } from '../../state/steps/step.ts';
 import { createDrawnStore } from '../drawn-store.ts';
 
 const REDUCED_MOTION = matchMedia('(prefers-reduced-motion: reduce)');

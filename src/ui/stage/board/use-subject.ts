@@ -4,8 +4,8 @@ import type { Session } from '#session';
 import { type NetworkSubject, networkSubject } from '#view/network';
 import { MOST_IN_BANDS } from '#view/stage';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
-import { scenesOf, useRunFact } from '../../state/scene.ts';
+import { SideContext } from '../../state/comparison/comparison.ts';
+import { scenesOf, useRunFact } from '../../state/scenes/scene.ts';
 import { pointAtLogs, stageScene } from '../../state/stage-scene.ts';
 import { asksForLogsView } from './proportion.ts';
 

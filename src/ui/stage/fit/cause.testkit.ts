@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import { sidesOf } from '#view/network';
 import { marksOf } from '#view/step';
 import { stageScene } from '../../state/stage-scene.ts';
-import { describeStep } from '../../state/step.ts';
+import { describeStep } from '../../state/steps/step.ts';
 
 /** Where nodes are drawn, one arrow must join the sender and the receiver of the cause that the scene allows, unless a wall is between. */
 export function causeFaults(session: Session): string[] {

@@ -19,7 +19,7 @@ import { useLessonOnStage } from '../../course/lesson/lesson-scene.ts';
 import { slideLayoutOf } from '../../course/slides/slide-layout.ts';
 import { NARRATOR_PART } from '../../state/language/narrator.ts';
 import { useIsNarrow } from '../../state/layout.ts';
-import { loadPresetScenes } from '../../state/preset-scenes.ts';
+import { loadPresetScenes } from '../../state/scenes/preset-scenes.ts';
 import { type StageScene, WithScene } from '../../state/stage-scene.ts';
 import { namesLogsView } from '../board/proportion.ts';
 import { Stage } from '../stage.tsx';

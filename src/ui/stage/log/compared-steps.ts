@@ -2,8 +2,8 @@
 import { useContext, useSyncExternalStore } from 'react';
 import type { Step } from '#view/step';
 import { useSession } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
-import { describeStep } from '../../state/step.ts';
+import { SideContext } from '../../state/comparison/comparison.ts';
+import { describeStep } from '../../state/steps/step.ts';
 import { drawnStoreOf } from '../board/lagging.tsx';
 
 /** Returns the step alone, or the steps of both runs in their order. During playback, the own step's changes cause the rendering. */

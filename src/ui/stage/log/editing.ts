@@ -1,7 +1,7 @@
 /** When the stage shows the editor of given logs. */
 
 import { useSession, useSessionState } from '../../session-context.tsx';
-import { useScenes } from '../../state/scene.ts';
+import { useScenes } from '../../state/scenes/scene.ts';
 import { useStageScene } from '../../state/stage-scene.ts';
 
 export function useMayEditLogs(): boolean {

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Entry } from '#raft';
 import { cellState, entryLabel } from '#view/log';
 import { useText } from '../../session-context.tsx';
-import { useStep } from '../../state/step.ts';
+import { useStep } from '../../state/steps/step.ts';
 import { EntryCellView } from './entry-cell.tsx';
 import markStyles from './log-marks.module.css';
 

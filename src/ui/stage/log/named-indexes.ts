@@ -5,9 +5,9 @@ import type { ShownLogs } from '#view/log';
 import { type Mark, marksOf, type Step } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
+import { SideContext } from '../../state/comparison/comparison.ts';
 import { useFocus } from '../../state/stage-scene.ts';
-import { useHeadlineStep } from '../../state/step.ts';
+import { useHeadlineStep } from '../../state/steps/step.ts';
 
 /** Both lists have the most important index first. */
 interface NamedIndexes {

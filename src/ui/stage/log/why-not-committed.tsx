@@ -8,8 +8,8 @@ import type { MarkOf } from '#view/step';
 import { commitAt } from '#view/summary';
 import { TextButton } from '../../controls/button.tsx';
 import { useSession, useText } from '../../session-context.tsx';
-import { askWhyNot, useHasKnownRules } from '../../state/asking.ts';
 import { hasChosenMarks, useFocus, useIsQuestionOpen } from '../../state/stage-scene.ts';
+import { askWhyNot, useHasKnownRules } from '../../state/steps/asking.ts';
 import styles from './log-grid.module.css';
 
 interface WhyNotProps {

@@ -3,7 +3,7 @@
 import { isClusterView } from '#scenario';
 import type { Session } from '#session';
 import { currentView } from '../../current-view.ts';
-import { stageOf } from '../../state/comparison.ts';
+import { stageOf } from '../../state/comparison/comparison.ts';
 import { hasMoreDetail } from '../../state/layout.ts';
 import { stageScene } from '../../state/stage-scene.ts';
 import { sidePanel } from '../../tabs.ts';

@@ -9,7 +9,7 @@ import { useEscape } from '../../controls/escape-stack.ts';
 import menu from '../../controls/menu.module.css';
 import { useWords } from '../../feature-text.ts';
 import { useFrame, useSession, useSetup } from '../../session-context.tsx';
-import { giveCommand, useCanGive } from '../../state/allowed-commands.ts';
+import { giveCommand, useCanGive } from '../../state/commands/allowed-commands.ts';
 import type { ObjectMenu } from '../menus/action-menus.ts';
 import styles from './site-table.module.css';
 import { CurrentSiteTable } from './site-table.tsx';

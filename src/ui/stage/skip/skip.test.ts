@@ -4,9 +4,9 @@ import { openTestSession } from '#testkit/session/session';
 import { NETWORKS } from '#testkit/ui/course/lesson/networks';
 import { replay } from '../../actions/time/scenes.ts';
 import { NARRATOR_PART } from '../../state/language/narrator.ts';
-import { followOwnScenes } from '../../state/own-scenes.ts';
-import { loadPresetScenes } from '../../state/preset-scenes.ts';
-import { publishScenes, stageScenesOf } from '../../state/publish-scenes.ts';
+import { followOwnScenes } from '../../state/scenes/own-scenes.ts';
+import { loadPresetScenes } from '../../state/scenes/preset-scenes.ts';
+import { publishScenes, stageScenesOf } from '../../state/scenes/publish-scenes.ts';
 import { highestTerm, skipInReplays, skipState } from './skip.ts';
 
 await NARRATOR_PART.fetch();

@@ -1,8 +1,8 @@
 /** Skips repetition, such as one failed election after another, in a replay and between two scenes of a user's lesson. */
 import { isPaced, type Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
-import { ownScenesOf } from '../../state/own-scenes.ts';
 import { runState } from '../../state/run-state.ts';
+import { ownScenesOf } from '../../state/scenes/own-scenes.ts';
 
 /** A way repeats itself if it has more than `steps` steps and at least `terms` new terms. A lesson skips any way of more than `any` steps. */
 export const REPETITION = { any: 400, steps: 120, terms: 3 } as const;

@@ -4,8 +4,8 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { mapPair, type Pair } from '#sim';
 import { type Diagram, type DiagramOptions, pairedDiagrams } from '#view/space-time';
 import type { Catalogue } from '#view/text';
-import type { OpenComparison } from '../../state/comparison.ts';
-import { cursorOf, runWithoutScenes } from '../../state/comparison.ts';
+import type { OpenComparison } from '../../state/comparison/comparison.ts';
+import { cursorOf, runWithoutScenes } from '../../state/comparison/comparison.ts';
 import { diagramOptions } from './options.ts';
 
 /** A band that the user has opened in either diagram is open in both. */

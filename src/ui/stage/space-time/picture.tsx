@@ -6,7 +6,7 @@ import { isSameShape, type Shape } from '#view/drawing';
 import { type Band, type DiagramEvent, type Direction, eventKey, type Layout, neighbourOf, pictureOf } from '#view/space-time';
 import { shapeElement } from '../../pictures/shapes.tsx';
 import { useSession, useSessionState } from '../../session-context.tsx';
-import { useCauseFlight } from '../../state/cause-flight.ts';
+import { useCauseFlight } from '../../state/steps/cause-flight.ts';
 import { chooseMessage } from '../ring/flight/choose-message.ts';
 import { diagramOptions } from './options.ts';
 import styles from './space-time.module.css';

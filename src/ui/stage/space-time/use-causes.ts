@@ -4,7 +4,7 @@ import type { FrameNumber } from '#sim';
 import type { Arrow } from '#view/space-time';
 import { causeChain } from '#view/why';
 import { useSession } from '../../session-context.tsx';
-import { useCausality } from '../../state/causality.ts';
+import { useCausality } from '../../state/steps/causality.ts';
 import { useSidePanel } from '../../tabs.ts';
 
 interface Causes {

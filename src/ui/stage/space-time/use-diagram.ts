@@ -21,12 +21,12 @@ import type { NarratedRun } from '#view/step';
 import type { Size } from '../../controls/use-box.ts';
 import { useView } from '../../current-view.ts';
 import { useFrame, useSession, useSessionState, useText } from '../../session-context.tsx';
-import { SideContext } from '../../state/comparison.ts';
-import { useHeartbeats } from '../../state/heartbeats.ts';
+import { SideContext } from '../../state/comparison/comparison.ts';
 import { useMoreDetail } from '../../state/layout.ts';
-import { scenesOf, useScenes } from '../../state/scene.ts';
+import { scenesOf, useScenes } from '../../state/scenes/scene.ts';
 import { stageScene, useFocus, useStageScene } from '../../state/stage-scene.ts';
-import { narratedRun, useStep } from '../../state/step.ts';
+import { useHeartbeats } from '../../state/steps/heartbeats.ts';
+import { narratedRun, useStep } from '../../state/steps/step.ts';
 import { diagramOptions } from './options.ts';
 import { diagramsOf, usePairedState } from './paired.ts';
 

@@ -3,8 +3,8 @@ import type { FrameNumber } from '#sim';
 import type { Drawing } from '#view/drawing';
 import { pairedDrawing, spaceTimeDrawing } from '#view/space-time';
 import { useSession, useText } from '../../session-context.tsx';
-import { useComparison } from '../../state/comparison.ts';
-import { sideTitles } from '../../state/side-titles.ts';
+import { useComparison } from '../../state/comparison/comparison.ts';
+import { sideTitles } from '../../state/comparison/side-titles.ts';
 import { diagramsOf } from './paired.ts';
 import { diagramRun, useDiagramOptions } from './use-diagram.ts';
 

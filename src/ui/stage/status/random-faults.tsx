@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { startRandomFaults } from '#session';
 import { useSession } from '../../session-context.tsx';
-import { randomFaults } from '../../state/random-faults.ts';
+import { randomFaults } from '../../state/commands/random-faults.ts';
 import { useChallengeRule } from '../../state/stage-scene.ts';
 
 export function useHasRandomFaults(): boolean {

@@ -8,7 +8,7 @@ import { chartHeading, type WriteFigures, writeFiguresAt, writesChart } from '#v
 import { useBox } from '../../controls/use-box.ts';
 import { Shapes } from '../../pictures/shapes.tsx';
 import { SessionContext, useSession, useSessionState, useText } from '../../session-context.tsx';
-import { cursorOf, SideContext } from '../../state/comparison.ts';
+import { cursorOf, SideContext } from '../../state/comparison/comparison.ts';
 import { useIsQuestionOpen } from '../../state/stage-scene.ts';
 import styles from './status-strip.module.css';
 

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { TALLY_LINE, TALLY_SCALE } from '#view/log';
 import { type Box, widthOf } from '#view/stage';
 import { useSetup, useText } from '../../session-context.tsx';
+import { useReportTallyLine } from '../../state/room/tally-line.ts';
 import { useStoryPicture } from '../../state/stage-scene.ts';
-import { useIsTimeRunning, useMarks, useStep } from '../../state/step.ts';
-import { useReportTallyLine } from '../../state/tally-line.ts';
+import { useIsTimeRunning, useMarks, useStep } from '../../state/steps/step.ts';
 import { useStepCause } from '../ring/flight/step-cause.ts';
 import { LargeTallies, useRankedTallies, wordTallies } from './large-tallies.tsx';
 

@@ -3,8 +3,8 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Tip, tipOf } from '#view/tips';
 import { useAnchored } from '../../controls/anchored.ts';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { useShownFrame } from '../../state/shown-frame.ts';
-import { useMarks } from '../../state/step.ts';
+import { useShownFrame } from '../../state/steps/shown-frame.ts';
+import { useMarks } from '../../state/steps/step.ts';
 import styles from './tips.module.css';
 
 /** Milliseconds between two checks of whether the element is still in the page. */

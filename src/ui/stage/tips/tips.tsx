@@ -2,7 +2,7 @@
 
 import { type ReactNode, useContext } from 'react';
 import { SIDES, type Side } from '#sim';
-import { type OpenComparison, SideContext, stageRoot } from '../../state/comparison.ts';
+import { type OpenComparison, SideContext, stageRoot } from '../../state/comparison/comparison.ts';
 import { useAsked } from './asked.ts';
 import { OpenTip } from './open-tip.tsx';
 

@@ -5,7 +5,7 @@ import { switchView } from '../../actions/switch-view.ts';
 import { Segmented } from '../../controls/segmented.tsx';
 import { scriptedView, supportsNodeViews, useView } from '../../current-view.ts';
 import { useSession, useSessionState, useSetup, useText } from '../../session-context.tsx';
-import { nodeToLookInto } from '../../state/inside.ts';
+import { nodeToLookInto } from '../../state/steps/inside.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { availableViews, mainView } from './view-list.ts';
 

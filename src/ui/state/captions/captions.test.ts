@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withCaptionHolds } from '../scene-source.ts';
+import { withCaptionHolds } from '../scenes/scene-source.ts';
 import { withCaptions } from './captions.ts';
 
 test('a caption rewords the scene at its step, and becomes a scene elsewhere', () => {

@@ -1,4 +1,4 @@
-/** Runs whose summaries once said that nothing had happened. scripts/sentences/changes.test.ts checks seeded runs against an oracle. */
+/** Runs whose summaries once said that nothing had happened. tests/sentences/changes.test.ts checks seeded runs against an oracle. */
 
 import { expect, test } from 'vitest';
 import { readScenarioFile, runScenarioFile } from '#scenario';

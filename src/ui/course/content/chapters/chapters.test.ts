@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { COURSE, questionsOf, RULE_CATALOGUE, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { lessonToResume, placeToContinue, statusOf } from '../../lesson/chapter-progress.ts';
 import { builtInFile, builtInSource, furtherChallenges } from '../../lesson/course-content.ts';
-import type { Progress } from '../../lesson/progress.ts';
+import { lessonToResume, placeToContinue, statusOf } from '../../lesson/progress/chapter-progress.ts';
+import type { Progress } from '../../lesson/progress/progress.ts';
 import { COURSE_PICTURES, isProofId, PROOF_IDS, pairsIn, takePictures } from '../pictures/pictures.ts';
 import { ALL_CHAPTERS, activitiesOf, COURSE_CHAPTERS, chapterOf, isReplaced, listedEditionOf } from './chapters.ts';
 import { activityIntroduction, courseSection } from './sections.ts';

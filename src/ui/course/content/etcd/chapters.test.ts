@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { PRESETS, questionsOf, readExpression, runLesson } from '#scenario';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { chapterProgress, placeToContinue } from '../../lesson/chapter-progress.ts';
 import { builtInSource, chapterRunSource } from '../../lesson/course-content.ts';
+import { chapterProgress, placeToContinue } from '../../lesson/progress/chapter-progress.ts';
 import { pictureStep } from '../../slides/pictures/scene.ts';
 import { linksIn } from '../../slides/slide-inline.tsx';
 import { activitiesOf, COURSE_CHAPTERS, chapterAfter, chapterNumber, chapterOf } from '../chapters/chapters.ts';

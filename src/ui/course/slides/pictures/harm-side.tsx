@@ -5,7 +5,7 @@ import { SideStage } from '../../../compare/side.tsx';
 import { usePosition } from '../../../compare/use-position.ts';
 import { useView } from '../../../current-view.ts';
 import { SessionContext } from '../../../session-context.tsx';
-import type { OpenComparison } from '../../../state/comparison.ts';
+import type { OpenComparison } from '../../../state/comparison/comparison.ts';
 import styles from './run-picture.module.css';
 
 export function HarmSide({ open, side }: { readonly open: OpenComparison; readonly side: Side }): ReactNode {

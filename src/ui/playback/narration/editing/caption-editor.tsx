@@ -6,7 +6,7 @@ import { Button } from '../../../controls/button.tsx';
 import { useEscape } from '../../../controls/escape-stack.ts';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
 import { editedCaption, setCaption } from '../../../state/captions/captions.ts';
-import { describeStep } from '../../../state/step.ts';
+import { describeStep } from '../../../state/steps/step.ts';
 import { explanationOf } from '../explanation.ts';
 import { shortened } from '../scenes/lesson-source.ts';
 import styles from './caption-editor.module.css';

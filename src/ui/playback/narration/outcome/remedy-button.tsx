@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { RemedyButton as Remedy } from '#view/step';
 import { Button } from '../../../controls/button.tsx';
 import { useSession } from '../../../session-context.tsx';
-import { giveCommand, useCanGive } from '../../../state/allowed-commands.ts';
+import { giveCommand, useCanGive } from '../../../state/commands/allowed-commands.ts';
 import { doAct } from '../acts.ts';
 
 export function RemedyButton({ remedy: { label, commands } }: { readonly remedy: Remedy }): ReactNode {

@@ -4,7 +4,7 @@ import { replay } from '../../../actions/time/scenes.ts';
 import { Button } from '../../../controls/button.tsx';
 import { Icon } from '../../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../../session-context.tsx';
-import { ownScenesOf, useOwnSceneCount } from '../../../state/own-scenes.ts';
+import { ownScenesOf, useOwnSceneCount } from '../../../state/scenes/own-scenes.ts';
 
 /** True while a run that the user has not changed is paused where it opened, or after its last scene. */
 export function useOffersReplay(): boolean {

@@ -6,8 +6,8 @@ import { runToLastScene, runToScene } from '../../../actions/time/scenes.ts';
 import { Button } from '../../../controls/button.tsx';
 import { useScenario } from '../../../files/use-scenario.ts';
 import { useFrame, useSession, useSessionState, useText } from '../../../session-context.tsx';
-import { authoredScenesOf, ownScenesOf, reachedStep, useScenePlace } from '../../../state/own-scenes.ts';
-import { narratedRun } from '../../../state/step.ts';
+import { authoredScenesOf, ownScenesOf, reachedStep, useScenePlace } from '../../../state/scenes/own-scenes.ts';
+import { narratedRun } from '../../../state/steps/step.ts';
 import { useRevealStage } from './list-over-stage.ts';
 import styles from './scene-list.module.css';
 

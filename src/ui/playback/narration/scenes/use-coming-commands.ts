@@ -1,6 +1,6 @@
 import { announcementOf, comingFirstScene } from '#view/narrator/commands';
 import { useFrame, useSession, useText } from '../../../session-context.tsx';
-import { narratedRun } from '../../../state/step.ts';
+import { narratedRun } from '../../../state/steps/step.ts';
 import { useOffersReplay } from './replay-button.tsx';
 
 /** Says what comes next in a link that has opened before its first command, unless the headline says so. */

@@ -4,7 +4,7 @@ import { useCallback, useMemo } from 'react';
 import type { FrameNumber } from '#sim';
 import { future, past } from '#view/frame';
 import { useSessionState } from '../../../session-context.tsx';
-import { useCausality } from '../../../state/causality.ts';
+import { useCausality } from '../../../state/steps/causality.ts';
 import type { Cause } from './flight-mark.tsx';
 
 export function useCauses(selected: FrameNumber | undefined): (sentIn: FrameNumber) => Cause {

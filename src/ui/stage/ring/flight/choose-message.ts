@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef } from 'react';
 import type { Session } from '#session';
 import type { MessageId } from '#sim';
 import { useSession } from '../../../session-context.tsx';
-import { giveCommand, isAllowed } from '../../../state/allowed-commands.ts';
+import { giveCommand, isAllowed } from '../../../state/commands/allowed-commands.ts';
 import { stageScene } from '../../../state/stage-scene.ts';
 
 type Choice = 'deliver' | 'drop';

@@ -3,8 +3,8 @@ import { useCallback } from 'react';
 import type { Flight } from '#sim';
 import { type MarkOf, marksOf } from '#view/step';
 import { useSession } from '../../../session-context.tsx';
-import { arrival } from '../../../state/arrival.ts';
-import { useMarks } from '../../../state/step.ts';
+import { arrival } from '../../../state/steps/arrival.ts';
+import { useMarks } from '../../../state/steps/step.ts';
 
 interface StepCause {
   readonly cause: Flight | undefined;

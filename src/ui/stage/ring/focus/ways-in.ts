@@ -2,7 +2,7 @@
 import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '#raft';
 import { useSession } from '../../../session-context.tsx';
-import { leaveInside, lookInside, nodeInside } from '../../../state/inside.ts';
+import { leaveInside, lookInside, nodeInside } from '../../../state/steps/inside.ts';
 
 /** Milliseconds between two clicks that belong together, and pixels: the first may move the picture, but not the pointer. */
 const TWICE = { within: 500, near: 16 };

@@ -6,7 +6,7 @@ import { marksOf, type RequestState } from '#view/step';
 import type { Catalogue } from '#view/text';
 import { useText } from '../../../session-context.tsx';
 import { useIsQuestionOpen, useStageScene } from '../../../state/stage-scene.ts';
-import { useMarks } from '../../../state/step.ts';
+import { useMarks } from '../../../state/steps/step.ts';
 import { type ClientRoute, useClientRoute } from './client-route.ts';
 
 export interface ClientRequest {

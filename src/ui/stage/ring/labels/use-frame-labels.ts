@@ -9,7 +9,7 @@ import { along, bandOf, codeWidth, crossesWall, detailOf, isTimerDecisive, isWai
 import { pointsAt } from '#view/step';
 import { useSessionState, useSetup, useText } from '../../../session-context.tsx';
 import { useFocus, useStageScene, useStoryPicture } from '../../../state/stage-scene.ts';
-import { useStep } from '../../../state/step.ts';
+import { useStep } from '../../../state/steps/step.ts';
 import { useStepCause } from '../flight/step-cause.ts';
 import { useContentOf } from '../flight/use-content.ts';
 import type { NodeModel, Wording } from '../node/node-model.ts';

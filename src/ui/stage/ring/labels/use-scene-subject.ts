@@ -1,7 +1,7 @@
 import { showsPlayback } from '#session';
 import { marksOf } from '#view/step';
 import { useSessionState } from '../../../session-context.tsx';
-import { useStep } from '../../../state/step.ts';
+import { useStep } from '../../../state/steps/step.ts';
 
 /** Whether the run is paused at a scene that counts votes, or the two majorities of a joint configuration. */
 export function useIsSceneAboutVoters(): boolean {

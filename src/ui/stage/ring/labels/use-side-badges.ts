@@ -3,9 +3,9 @@
 import type { NodeId } from '#raft';
 import { badgeWordings, partitionGroups, sidesOf } from '#view/network';
 import { useSetup, useText } from '../../../session-context.tsx';
-import { useShownFrame } from '../../../state/shown-frame.ts';
 import { useIsAsking, useStoryPicture } from '../../../state/stage-scene.ts';
-import { useStep } from '../../../state/step.ts';
+import { useShownFrame } from '../../../state/steps/shown-frame.ts';
+import { useStep } from '../../../state/steps/step.ts';
 import { useIsSceneAboutVoters } from './use-scene-subject.ts';
 
 export interface SideBadge {
