@@ -99,7 +99,7 @@ test('elect, propose, partition, heal, share: by keyboard alone', async ({ page 
   await cluster.settled();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Space');
-  await expect(page.getByText(/^done/).first()).toBeVisible();
+  await expect(page.getByText(/^after .*: done/).first()).toBeVisible();
   await cluster.pause();
 
   // Partition: X picks nodes; the leader is put on the other side.

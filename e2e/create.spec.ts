@@ -105,7 +105,7 @@ test('the text has completion, help and inline errors, and the scenes follow it'
   // CodeMirror ignores Enter for a moment after the list opens, so the option is clicked.
   await page.getByRole('option', { name: /^crash/ }).click();
   await expect(lessonText(page)).toContainText(/leader: crash$/);
-  await expect(createPanel(page)).toContainText('Crashes a node; unsynced writes are lost.');
+  await expect(createPanel(page)).toContainText('Crashes a node, or a site as in “crash site East”; unsynced writes are lost.');
   await page.keyboard.type(' odl');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('odl');
   await expect(button(page, /^Line 6: “odl” is not the name of a node/)).toBeVisible();

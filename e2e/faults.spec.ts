@@ -179,7 +179,7 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   await cluster.settled();
   await cluster.faster();
   await transport(page).play.click();
-  await expect(page.getByText(/^done/).first()).toBeVisible();
+  await expect(page.getByText(/^after .*: done/).first()).toBeVisible();
   await cluster.pause();
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped/);
 });
@@ -212,7 +212,7 @@ test('a request that was asked twice is shown as answered from the table of sess
   await expect(page.getByText('waiting; attempt 2 of 6, at node 2')).toBeVisible();
   await page.keyboard.press('End');
   await cluster.settled();
-  await expect(page.getByText(/^done after .*, attempt 2 of 6$/)).toBeVisible();
+  await expect(page.getByText(/^after .*: done, attempt 2 of 6$/)).toBeVisible();
   await expect(page.getByText('stored response: the request had already taken effect, exactly once, at entry 2')).toBeVisible();
 });
 

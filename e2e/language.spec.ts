@@ -51,7 +51,7 @@ test.describe('a browser that prefers Chinese', () => {
     await cluster.settled();
     await page.keyboard.press('Escape');
     await page.keyboard.press('Space');
-    await expect(page.getByText(/^完成/).first()).toBeVisible();
+    await expect(page.getByText(/^耗时 .*：完成/).first()).toBeVisible();
     await cluster.pause();
 
     await cluster.show('cluster');

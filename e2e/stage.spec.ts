@@ -88,7 +88,7 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
   await cluster.open();
   await cluster.show('client');
   await cluster.button('Send').click();
-  await expect(page.getByText(/^refused by the node/)).toBeVisible();
+  await expect(page.getByText(/^after .*: refused by the node/)).toBeVisible();
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('End');
@@ -97,10 +97,10 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
   await page.keyboard.press('Escape');
   await cluster.faster();
   await cluster.button('Play').click();
-  await expect(page.getByText(/^done after/)).toBeVisible();
+  await expect(page.getByText(/^after .*: done/)).toBeVisible();
   await page.getByRole('button', { name: 'get', exact: true }).click();
   await cluster.button('Send').click();
-  await expect(page.getByText(/^value 1 after/)).toBeVisible();
+  await expect(page.getByText(/^after .*: value 1/)).toBeVisible();
 });
 
 const joint = () => momentOfPreset('joint-consensus', ({ nodes, links }) => nodes[0]?.conf.votersOutgoing.length !== 0 && links.length > 0);

@@ -243,7 +243,8 @@ test('on a phone, a command takes the whole row, and one without etcdctl gets a 
 
 test('a new node says that it must become a member, and then starts', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await page.goto('./?view=cluster&tab=cluster#etcd-put?step=400');
+  // Later, a member has crashed, and etcd refuses to add one.
+  await page.goto('./?view=cluster&tab=cluster#etcd-put?step=150');
   await cluster.settled();
   await cluster.button('Add a node').click();
   const hint = page.getByText('Node 4 cannot start until the cluster has a member with its address.');

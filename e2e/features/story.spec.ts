@@ -36,7 +36,7 @@ test('a student starts a received lecture, and Next leads through its parts and 
   await button(page, 'Start').click();
   await expect(page.getByText(/What happens next\?/).first()).toBeVisible();
   await button(page, 'Next').click();
-  await expect(heading(page)).toContainText('wins term 2');
+  await expect(heading(page)).toContainText('Two leaders: node 3 wins');
   await button(page, 'Next').click();
   const notice = await page.getByText(/^Skipped \d+ steps with \d+ more terms\.$/).boundingBox({ timeout: 60_000 });
   expect(notice.y + notice.height, 'the notice covers neither the text nor the picture').toBeLessThan(

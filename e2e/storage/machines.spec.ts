@@ -45,7 +45,7 @@ test('every node is a worker of its own over a database of its own, and a restar
   await cluster.button('Send').click();
   await page.keyboard.press('Escape');
   await transport(page).play.click();
-  await expect(page.getByText(/^done/).first()).toBeVisible();
+  await expect(page.getByText(/^after .*: done/).first()).toBeVisible();
   await cluster.pause();
 
   const leader = await cluster.leaderId();
