@@ -211,7 +211,7 @@ test('an added comparison is a slide of a lecture, and a picture of its handout'
   await expect(side(page, 1)).toBeVisible();
   await page.goBack();
   await teach(page).openHandout.click();
-  const picture = teach(page).handout.getByRole('img', { name: /^With the changed rule: An acknowledged write is lost/ });
+  const picture = teach(page).handout.getByRole('img', { name: /^With the changed rule, an acknowledged write is lost/ });
   const wordsOfPicture = async () => decodeURIComponent(await picture.getAttribute('src')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
   await expect.poll(wordsOfPicture).toMatch(/Leader completeness.*No violation/s);
   await page.goBack();
@@ -226,7 +226,7 @@ test('an added comparison is a slide of a lecture, and a picture of its handout'
   await cluster.settled();
   await page.keyboard.press('ArrowRight');
   // One key plays past the earlier violation, at which node 5 wins without x=1.
-  await expect(presenter(page).slide).toContainText('With the changed rule: An acknowledged write is lost', { timeout: 60_000 });
+  await expect(presenter(page).slide).toContainText('With the changed rule, an acknowledged write is lost', { timeout: 60_000 });
 });
 
 test('an image and a file hold both runs', async ({ page }) => {

@@ -126,13 +126,16 @@ test('a write to a cut-off leader stays there, and shows the effect of CheckQuor
     'checkQuorum on',
   );
   expect(redirected).toEqual([]);
-  expect(stated).toEqual([expect.stringMatching(/not committed/), 'x=1 was refused in this run.']);
+  expect(stated).toEqual([
+    expect.stringMatching(/not committed/),
+    expect.stringMatching(/^x=1 was refused because node \d (knew no|was not the) leader/),
+  ]);
 });
 
 test('a write that finds a leader in only one run is reported', async () => {
   const steps = ['at 500ms: crash 1', 'crash 2', 'at 1500ms: put x = 1 at leader'];
   const { stated } = await compare(playFile(1, FIVE, steps), 'voters 4');
-  expect(stated).toEqual(['x=1 is committed in this run.', 'x=1 was refused in this run.']);
+  expect(stated).toEqual(['x=1 is committed.', expect.stringMatching(/^x=1 was refused because node \d (knew no|was not the) leader/)]);
 });
 
 test('an election that only one run can hold is reported', async () => {

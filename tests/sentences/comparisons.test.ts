@@ -6,7 +6,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { compareOutcomes, secondRunNotes } from '#view/compare';
 import { EN } from '#view/text';
 import { playComparison } from '../../src/cli/compared-runs.ts';
-import { problemsOfComparison } from './verify.testkit.ts';
+import { problemsOfComparison, tellBothRuns, untrueComparison } from './verify.testkit.ts';
 
 const THREE = ['voters: 3', 'firstTimeouts: 155 295 295'];
 const PAPER = [...THREE, 'algorithm: paper'];
@@ -128,7 +128,7 @@ test('a write keeps its time although only the second run has events before it',
   const outcome = await compare(fileOf([...THREE, 'flushLatency: 100ms'], [`at 250ms: ${WRITE}`]), 'flushLatency 1ms');
   const { runs, second } = outcome.played;
   expect(runs[1].frame(second.firstCommands[1]).time).toBe(250_000);
-  expect(contrastOf(outcome)[1]).toBe('x=1 is committed in this run.');
+  expect(contrastOf(outcome)[1]).toBe('x=1 is committed.');
 });
 
 test('a loss of availability is listed under liveness, and leaves safety intact', async () => {
@@ -139,7 +139,7 @@ test('a loss of availability is listed under liveness, and leaves safety intact'
 
 test('a stale leader is named with its term', async () => {
   const outcome = await compare(fileOf(THREE, ['when agreed: partition 1 | rest', 'after 600ms: put x = 1 at leader']), 'checkQuorum on');
-  expect(contrastOf(outcome)[0]).toBe('Node 1 still leads term 1.');
+  expect(contrastOf(outcome)[0]).toBe('Node 1 remained the leader of term 1.');
 });
 
 test('the loss of a majority is no detail, even without a request', async () => {
@@ -178,7 +178,7 @@ async function checkedComparison(source, change) {
 test('given entries that only one run commits are no detail, and the summaries count the rejections', async () => {
   const source = givenFile(['algorithm: paper'], ['1: 1 1 4 4', '2: 1 1 2 2 3', '3: 1 1 4'], ['manual on', 'timeout 1', 'deliver-all']);
   const outcome = await checkedComparison(source, 'algorithm etcd');
-  expect(contrastOf(outcome)).toEqual(['No entry is committed in this run.', 'Entries 1 to 5 are committed in this run.']);
+  expect(contrastOf(outcome)).toEqual(['No entry is committed.', 'Entries 1 to 5 are committed.']);
   expect(outcome.cells('Repair')).toEqual([
     [
       'Nodes 2 and 3 rejected 3 AppendEntries in all, and node 2 overwrote conflicting entries.',
@@ -191,8 +191,8 @@ test('an index that the runs commit differently is named with its terms, but ano
   const change = 'firstTimeouts 295 155 295';
   const rivals = givenFile(['firstTimeouts: 155 295 295'], ['1: 1 2; term 3', '2: 1 3', '3: 1; term 3'], ['at 900ms: wait']);
   expect(contrastOf(await checkedComparison(rivals, change))).toEqual([
-    'The committed entry 2 is from term 2 in this run.',
-    'The committed entry 2 is from term 3 in this run.',
+    'The committed entry 2 is from term 2.',
+    'The committed entry 2 is from term 3.',
   ]);
   expect(contrastOf(await checkedComparison(rivals.replace('2: 1 3', '2: 1 2; term 3'), change))).toBeUndefined();
 });
@@ -225,14 +225,29 @@ test('a write that only one branch has committed is no detail', async () => {
     runScenarioFile(readScenarioFile(fileOf(THREE, [`at 400ms: ${WRITE}`, ...more])).file, WITH_PROGRAMS),
   );
   const played = await playComparison(first, { type: 'branch', scenario: second.scenario });
-  expect(contrastOf(compareOutcomes(played, played.frames, EN))).toEqual([
-    'y=2 was not requested in this run.',
-    'y=2 is committed in this run.',
-  ]);
+  expect(contrastOf(compareOutcomes(played, played.frames, EN))).toEqual(['y=2 was not requested.', 'y=2 is committed.']);
 });
 
 test('steady writes are played long enough to be compared', async () => {
   const { lines } = await compare(fileOf(THREE, ['at 400ms: write-every 50ms']), 'maxInflightMsgs 1');
   const counts = lines.find(({ key }) => key === 'steady').cells.map(({ text }) => Number.parseInt(text.text, 10));
   expect(Math.min(...counts)).toBeGreaterThanOrEqual(25);
+});
+
+test('a difference that both runs had settled on before an obstacle is told, and is true there', async () => {
+  const source = `seed: 82\n${fileOf(THREE, ['when agreed: isolate 3', 'after 700ms: heal', 'after 700ms: isolate 3'])}`;
+  const outcome = await compare(source, 'preVote on');
+  expect(outcome.remark.type).toBe('inconclusive');
+  expect(contrastOf(outcome)).toEqual([
+    'Node 1 stepped down when it learned of term 4 from node 3.',
+    'Node 1 remained the leader of term 1.',
+  ]);
+  expect(untrueComparison(tellBothRuns({ ...outcome.played, frames: outcome.remark.before }))).toEqual([]);
+});
+
+test('a client that will still retry is said to wait', async () => {
+  const { played } = await compare(PRESETS.find(({ id }) => id === 'retried-append').text, 'brokenRules M29');
+  const steps = Array.from({ length: played.frames[0] }, (_, step) => step);
+  const step = steps.find((each) => played.runs[0].frame(each).nodes[1]?.pairs.get('x') === 'a');
+  expect(compareOutcomes(played, [step, step], EN).headlines[0].text).toBe('x+=a is committed, but the client is still waiting.');
 });

@@ -73,11 +73,7 @@ export function problemsOfOutcome(run, outcome) {
 
 /** Returns the claims of a comparison, and the evidence of both runs over the same time. */
 export function tellBothRuns(played) {
-  const comparison = tellComparison(
-    comparisonSetupOf(played),
-    played.frames,
-    played.runs.map((run) => new Words(run, EN)),
-  );
+  const comparison = tellComparison(comparisonSetupOf(played), played.frames);
   const sides = played.runs.map((run, side) => new Evidence(run, 0, played.frames[side]));
   const delay = played.alignment.delayAt(1, played.frames[1]) ?? 0;
   const end = Math.max(sides[0].last.time, sides[1].last.time - delay);

@@ -119,7 +119,7 @@ test('without the rule about reads, an isolated leader returns a stale value', a
   const steps = ['when agreed: put x = 1 at 1', 'after 100ms: partition 1 | rest', 'when established not 1: put x = 2 at leader'];
   const scenario = scenarioOf([...steps, 'after 100ms: get x at 1'], ['voters: 3', 'firstTimeouts: 155 295 295']);
   const { contrast } = await outcomesOf(await compare(scenario, switchOfRule(EN, ruleById('read-index'), scenario)));
-  expect(contrast.sentences.map(({ text }) => text)).toEqual(['No violation.', expect.stringContaining('stale')]);
+  expect(contrast.sentences.map(({ text }) => text)).toEqual(['No property is violated.', expect.stringContaining('stale')]);
 });
 
 test.each(['electionTick 600', 'latency 150ms', 'flushLatency 150ms'])('%s is not offered, but its link opens', async (versus) => {

@@ -2,11 +2,13 @@
 
 import type { Route } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
-import type { Pair, Side } from '#sim';
+import { mapPair } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
 import { COURSE_WORDS } from '#view/text';
 import type { OpenComparison } from '../state/comparison/comparison.ts';
+import { sideConditions } from './conditions.ts';
+import { CONDITIONS } from './text/index.ts';
 import type { StoryPosition } from './use-position.ts';
 
 export interface Headline {
@@ -14,6 +16,8 @@ export interface Headline {
   readonly detail: string;
   /** The title of a rule, which stands before the detail. */
   readonly label?: string;
+  /** What the user can do if a command prevents a conclusion. A slide leaves it out. */
+  readonly advice?: string | undefined;
 }
 
 /** The course's chapters and lectures state a rule before they tell its story. */
@@ -51,28 +55,25 @@ export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> 
 }
 
 /** Returns undefined if the runs differ at most in details. */
-export function contrastHeadline(
-  { contrast, remark }: ComparedOutcome,
-  titles: Pair<string>,
-  { compare: words }: Catalogue,
-): Headline | undefined {
-  if (remark?.reason !== undefined) return { text: remark.text, detail: remark.reason };
-  if (contrast === undefined) return undefined;
+export function contrastHeadline(open: OpenComparison, { contrast, remark }: ComparedOutcome, text: Catalogue): Headline | undefined {
+  const conditions = sideConditions(open, text);
+  const { stated } = CONDITIONS[text.language];
+  const obstacle = remark?.type === 'inconclusive' ? remark : undefined;
+  const advice = obstacle?.advice;
+  if (obstacle?.lateSide !== undefined)
+    return { text: stated(conditions[obstacle.lateSide], text.compare.lateElection.result), detail: obstacle.reason, advice };
+  if (contrast === undefined) return obstacle && { text: obstacle.text, detail: obstacle.reason, advice };
   const { side, sentences } = contrast;
-  const stated = (own: Side): string => words.inRun(titles[own], sentences[own].text);
-  return { text: stated(side), detail: stated(side === 0 ? 1 : 0) };
+  const told = mapPair(sentences, (sentence, own) => stated(conditions[own], sentence.text));
+  return { text: told[side], detail: text.screen.sentences([told[side === 0 ? 1 : 0], ...(obstacle ? [obstacle.caveat] : [])]), advice };
 }
 
 /** One run cannot show that a change is safe, so equal outcomes say only that. */
-export function outcomeHeadline(open: OpenComparison, outcome: ComparedOutcome, titles: Pair<string>, text: Catalogue): Headline {
+export function outcomeHeadline(open: OpenComparison, outcome: ComparedOutcome, text: Catalogue): Headline {
   const { compare: words, screen } = text;
   const { comparison } = open;
-  const headline = contrastHeadline(outcome, titles, text);
-  const { remark, differs } = outcome;
-  if (headline === undefined) {
-    const detail = differs ? words.seeSummaries : words.sameOutcome;
-    return remark?.type === 'details' ? { text: remark.text, detail } : { text: words.noDifference, detail: '' };
-  }
+  const headline = contrastHeadline(open, outcome, text);
+  if (headline === undefined) return { text: outcome.remark?.text ?? '', detail: outcome.differs ? words.seeSummaries : '' };
   const [first, second] = [comparison.sessions[0].setup(), comparison.sessions[1].setup()];
   const sharesRule =
     first.brokenRules.some((id) => second.brokenRules.includes(id)) || (first.change !== undefined && first.change === second.change);

@@ -108,7 +108,7 @@ describe('Outcome', () => {
 
   test('of Figure 8 first stops where x=2 is overwritten, and then goes on', async () => {
     const testSession = await atHarm('#paper-figure-8?versus=change+commit-any-term');
-    expect(testSession.sentences).toEqual(['No violation.', expect.stringMatching(/write is lost: x=2\.$/)]);
+    expect(testSession.sentences).toEqual(['No property is violated.', expect.stringMatching(/write is lost: x=2\.$/)]);
     expect(struckOut(testSession)).toEqual([[testSession.comparison.harm().subject.node, 2]]);
     const [step] = numbers(testSession.comparison);
     expect(await testSession.comparison.showOutcome()).toBe(false);
@@ -128,7 +128,7 @@ describe('Outcome', () => {
 
   test('states a step-down that equal headlines would hide', async () => {
     const { contrast } = await outcomesOf(await openCompared({ fragment: '#minority-partition?versus=checkQuorum+on' }));
-    expect(contrast.sentences[contrast.side].text).toBe('The leader of term 1, node 2, stepped down without a quorum.');
+    expect(contrast.sentences[contrast.side].text).toBe('Node 2 stepped down without a quorum.');
   });
 });
 

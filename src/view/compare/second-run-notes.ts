@@ -1,6 +1,7 @@
 /** Says how the commands of the second run depart from those of the first, and whether that rules out a conclusion. */
 import type { NodeId } from '#raft';
-import { type CommandNote, type CommandType, type FrameNumber, followsRaft, mapPair, type Pair } from '#sim';
+import { type CommandNote, type CommandType, type FrameNumber, followsRaft, mapPair, type Pair, type Side } from '#sim';
+import { commandsText } from '../narrator/commands/commands-text.ts';
 import type { NarratedRun } from '../step/run.ts';
 import { sourceLabel, type TransferReport, transferSentences } from '../step/transfer-text.ts';
 import { summarize } from '../summary/summary.ts';
@@ -10,6 +11,7 @@ type SizeEffectType = keyof Catalogue['compare']['sizeEffects'];
 
 type ReportedCommand = TransferReport['commands'][number] & {
   readonly frame: FrameNumber;
+  readonly isGiven: boolean;
   readonly sizeEffect: { readonly type: SizeEffectType; readonly nodes: readonly NodeId[] } | undefined;
 };
 
@@ -26,10 +28,19 @@ interface ComparedSteps {
   readonly isTimed: boolean;
 }
 
-/** The headline of a comparison without a conclusion, and the command that is the reason. */
-interface Obstacle {
+/** The command after which a comparison allows no conclusion. */
+export interface Obstacle {
+  /** The headline, if the runs did not differ before the command. */
   readonly text: string;
   readonly reason: string;
+  /** The reason, as it follows the difference that the runs had before the command. */
+  readonly caveat: string;
+  /** What the user can do about it. */
+  readonly advice: string | undefined;
+  /** The steps just before the command. */
+  readonly before: Pair<FrameNumber>;
+  /** The run that had not elected its first leader yet, although the other had. */
+  readonly lateSide?: Side;
 }
 
 /** With these notes, the node is already in the state that the command asks for. */
@@ -53,29 +64,42 @@ export function secondRunNotes(text: Catalogue, report: SecondRunReport): readon
  * only one run. Returns undefined if there is none.
  */
 export function obstacleToConclusion(text: Catalogue, report: SecondRunReport, compared: ComparedSteps): Obstacle | undefined {
-  const { noConclusion, otherRole: words } = text.compare;
+  const { noConclusion, otherRole: words, lateElection, upTo } = text.compare;
   const command = report.commands.find(
     (each) => each.sourceFrame <= compared.frames[0] && (!isCarriedOver(each) || mayDifferByChance(each, report, compared)),
   );
   if (command === undefined) return undefined;
-  const { otherRole } = command;
-  if (otherRole !== undefined && isCarriedOver(command)) {
-    const { node, isLeaderHere, isOtherLeaderless } = otherRole;
-    const headline = isOtherLeaderless ? words.leaderless : words.headline(node);
-    return { text: headline, reason: words.reason(sourceLabel(text, report.source, command), isLeaderHere) };
+  const { otherRole, sourceFrame, frame, isGiven } = command;
+  const before = [sourceFrame - 1, isGiven ? frame - 1 : frame] as const;
+  const label = commandsText(compared.runs[0], [{ command: command.command, frame: sourceFrame }], text);
+  if (otherRole === undefined || !isCarriedOver(command)) {
+    const reason = sizeSentence(text, report, command) ?? transferSentences(text, { ...report, commands: [command] })[0] ?? '';
+    return { text: noConclusion, reason, caveat: text.screen.sentences([upTo(label), reason]), advice: undefined, before };
   }
-  const reason = sizeSentence(text, report, command) ?? transferSentences(text, { ...report, commands: [command] })[0];
-  return { text: noConclusion, reason: reason ?? '' };
+  const { node, isLeaderHere, isOtherLeaderless } = otherRole;
+  const obstacle = { reason: words.reason(label, isLeaderHere), caveat: words.afterContrast(label, isLeaderHere), before };
+  if (!isOtherLeaderless) return { ...obstacle, text: words.headline(node), advice: words.advice };
+  const side = isLeaderHere ? 0 : 1;
+  const run = compared.runs[side];
+  const isLate = run.frame(before[side]).manual === undefined && summarize(run, 0, before[side]).leaders.length === 0;
+  if (!isLate) return { ...obstacle, text: words.leaderless, advice: words.adviceToWait };
+  return {
+    ...obstacle,
+    text: lateElection.headline(side === 1),
+    reason: lateElection.reason(label),
+    advice: words.adviceToWait,
+    lateSide: side,
+  };
 }
 
 /** Returns true if the command met the leader in only one run, and the change does not explain what followed. */
 function mayDifferByChance(
-  { otherRole, sourceFrame, frame }: ReportedCommand,
+  { command, otherRole, sourceFrame, frame }: ReportedCommand,
   { commands }: SecondRunReport,
   compared: ComparedSteps,
 ): boolean {
   if (otherRole === undefined || isViolatedByChangedRule(compared)) return false;
-  if (!otherRole.isOtherLeaderless) return true;
+  if (!otherRole.isOtherLeaderless) return command.type !== 'request' || !hasLedInBoth(otherRole.node, compared, [sourceFrame, frame]);
   // With other timers, a request that finds a leader in only one run shows their effect.
   const findsNoLeader = (each: ReportedCommand): boolean =>
     each.command.type === 'request' && each.otherRole?.isOtherLeaderless === true && each.sourceFrame <= compared.frames[0];
@@ -83,6 +107,12 @@ function mayDifferByChance(
   const [side, given] = otherRole.isLeaderHere ? ([0, sourceFrame] as const) : ([1, frame] as const);
   // A run that is still without a new leader differs whichever node the command met.
   return summarize(compared.runs[side], 0, compared.frames[side]).leaders.some((leader) => leader.frame > given);
+}
+
+/** A request to a common leader that only one run has replaced shows that replacement, whichever node has won it. */
+function hasLedInBoth(node: NodeId, { runs }: ComparedSteps, given: Pair<FrameNumber>): boolean {
+  const [ours, theirs] = mapPair(runs, (run, side) => summarize(run, 0, given[side]).leaders.findLast((each) => each.node === node)?.term);
+  return ours !== undefined && ours === theirs;
 }
 
 /** Raft violates no property whoever wins its elections, so a violation that only the run with a changed rule has is due to that rule. */

@@ -70,7 +70,6 @@ export const CHECKS = {
     return leads(run.node(node)) && (claim.requests ?? [claim.request]).map((request) => run.request(request)).every(endsEarlier);
   },
   'leader-with-writes': hasParts,
-  'in-this-run': hasParts,
   'only-in-this-run': hasParts,
   labelled: hasParts,
 };

@@ -32,7 +32,9 @@ const isNotHandedOver = (run, request) => hasTwin(run, request) || !isHandedOver
 
 const VERDICTS = {
   committed: (run, request) => isCommitted(run, request) && !isMismatch(run, request),
-  unconfirmed: (run, request) => isCommitted(run, request) && run.callOf(request)?.result === undefined,
+  awaited: (run, request) => isCommitted(run, request) && (statusOf(run, request) === 'pending' || run.willRetry(request)),
+  unconfirmed: (run, request) =>
+    isCommitted(run, request) && run.callOf(request)?.result === undefined && statusOf(run, request) !== 'pending',
   uncommitted: isUncommitted,
   doomed: isDoomed,
   discarded: isDiscarded,

@@ -6,9 +6,9 @@ import type { Refusal, RequestFate, RequestKind } from '../../summary/facts.ts';
 /** `frame` is the step of the request's command, which identifies it. */
 export type Request = Pick<RequestFate, 'frame' | 'kind'>;
 
-/** `doomed`: it is not committed, and never can be. `unconfirmed`: it is committed, but its client got no response. */
+/** `doomed`: it is not committed, and never can be. `unconfirmed`: it is committed, but its client got no response. `awaited`: that client still waits. */
 export type Verdict =
-  | ('committed' | 'unconfirmed' | 'uncommitted' | 'doomed' | 'discarded' | 'refused' | 'unsent' | 'mismatch')
+  | ('committed' | 'awaited' | 'unconfirmed' | 'uncommitted' | 'doomed' | 'discarded' | 'refused' | 'unsent' | 'mismatch')
   | ('waiting' | 'unanswered')
   | ('transferred' | 'transferring' | 'transfer-failed');
 

@@ -10,7 +10,10 @@ interface SiteAction {
 }
 
 /** `group` holds consecutive commands of one kind. Returns undefined unless they concern exactly the nodes of some sites. */
-export function siteActionOf(run: NarratedRun, group: readonly [GivenCommand, ...GivenCommand[]]): SiteAction | undefined {
+export function siteActionOf(
+  run: Pick<NarratedRun, 'frame' | 'setup'>,
+  group: readonly [GivenCommand, ...GivenCommand[]],
+): SiteAction | undefined {
   const { command, frame } = group.at(-1) ?? group[0];
   const after = run.frame(frame);
   const sites = sitesAmong(run.setup(), after.nodes.length);

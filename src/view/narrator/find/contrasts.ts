@@ -11,7 +11,7 @@ import { type Claim, found } from '../claims/claim.ts';
 import type { Role } from '../claims/roles.ts';
 import { catchUp, followerPart, overwrote, pastLag, presentLag } from './followers.ts';
 import { largestGroup, notesClaim } from './notes.ts';
-import type { Range } from './range.ts';
+import { isServing, type Range } from './range.ts';
 import { historyOf, served } from './request-history.ts';
 import { asksTheSame, type RequestPair } from './request-pairs.ts';
 import { resultOf } from './requests.ts';
@@ -39,7 +39,6 @@ interface Scope extends Compared {
   readonly concerned: readonly NodeAccount[];
 }
 
-const inThisRun = (claim: Claim): Claim => ({ type: 'in-this-run', claim });
 const idsOf = (nodes: readonly NodeAccount[]): readonly number[] => nodes.map(({ id }) => id);
 
 const CLAIMS: Readonly<Record<Aspect, (scope: Scope) => Claim>> = {
@@ -108,10 +107,10 @@ function ownRequestsClaim({ accounts, side, own, range }: Scope): Claim {
   const main = mains[side];
   if (main === undefined) {
     const request = mains[otherSide(side)] as RequestFate;
-    return inThisRun({ type: 'not-requested', request, isRepeat: own.requests.some((fate) => asksTheSame([fate, request])) });
+    return { type: 'not-requested', request, isRepeat: own.requests.some((fate) => asksTheSame([fate, request])) };
   }
   const requests = unmatched[side].filter(({ committed, kind }) => committed && kind.type === 'write');
-  if (requests.length < 2) return inThisRun(resultOf(range, main));
+  if (requests.length < 2) return resultOf(range, main);
   return { type: 'only-in-this-run', claim: { type: 'verdict', requests, verdict: 'committed' } };
 }
 
@@ -120,16 +119,24 @@ export function violationContrasts(ranges: Pair<Range>, headlines: Pair<readonly
   const violated = mapPair(ranges, ({ summary }) => mainViolation(summary.violations)?.property);
   if (violated[0] === violated[1]) return [];
   const claims = mapPair(headlines, (headline, side): readonly Claim[] =>
-    violated[side] ? headline : [{ type: 'nothing', line: 'safety' }],
+    violated[side] ? headline : [{ type: 'any-violation', isViolated: false }],
   );
   return [{ role: 'other-violation', side: violated[1] ? 1 : 0, claims, isHeadline: true }];
 }
 
-/** The latest request comes first. A few milliseconds can decide its fate, so the claims say nothing beyond these two runs. */
+/** A stale read comes first, and then the latest request. */
 export function requestContrasts(ranges: Pair<Range>, requests: readonly RequestPair[]): readonly Contrast[] {
-  return requests.toReversed().flatMap(([ours, theirs]): readonly Contrast[] => {
+  const isStale = (pair: RequestPair): number => Number(pair.some((fate) => fate?.answered?.isStale));
+  const ranked = requests.toReversed().sort((a, b) => isStale(b) - isStale(a));
+  return ranked.flatMap(([ours, theirs]): readonly Contrast[] => {
     if (ours === undefined || theirs === undefined) return [];
-    return [{ role: 'other-verdict', side: 1, claims: mapPair([ours, theirs], (fate, side) => [inThisRun(resultOf(ranges[side], fate))]) }];
+    const claims = mapPair([ours, theirs], (fate, side): readonly Claim[] => {
+      const isOnlyRefused = fate.refused !== undefined && (side === 0 ? theirs : ours).refused === undefined;
+      const result = resultOf(ranges[side], fate);
+      const hasReason = isOnlyRefused && result.type === 'verdict' && result.verdict === 'refused';
+      return [hasReason ? { type: 'refused-because', requests: [fate], cause: fate.refused, naming: 'names' } : result];
+    });
+    return [{ role: 'other-verdict', side: ours.answered?.isStale ? 0 : 1, claims }];
   });
 }
 
@@ -139,11 +146,11 @@ export function leaderContrasts(ranges: Pair<Range>): readonly Contrast[] {
   for (let position = 0; position < Math.max(all[0].length, all[1].length); position += 1) {
     const [ours, theirs] = mapPair(all, (leaders) => leaders[position]);
     if (ours === undefined || theirs === undefined) {
-      const winOf = (leaders: readonly Leadership[]): readonly Claim[] => {
-        const leader = leaders[position];
-        return [
-          leader ? { type: 'won-term', node: leader.node, term: leader.term } : { type: 'none-elected', term: leaders.at(-1)?.term ?? 0 },
-        ];
+      const winOf = (leaders: readonly Leadership[], side: Side): readonly Claim[] => {
+        const [leader, last] = [leaders[position], leaders.at(-1)];
+        if (leader !== undefined) return [{ type: 'won-term', node: leader.node, term: leader.term }];
+        const hasStayed = last !== undefined && last.end === undefined && isServing(ranges[side]);
+        return [hasStayed ? { type: 'leadership', leadership: last } : { type: 'none-elected', term: last?.term ?? 0 }];
       };
       return [{ role: 'other-leader', side: 1, claims: mapPair(all, winOf) }];
     }
@@ -162,9 +169,7 @@ export function entryContrasts(ranges: Pair<Range>): readonly Contrast[] {
     const [ours, theirs] = mapPair(ranges, ({ run, to }) => commitAt(run, index, to)?.term);
     if (ours === undefined || theirs === undefined || ours === theirs) continue;
     if (!rows.some(({ entries }) => [ours, theirs].includes(entries[index - 1]?.term ?? 0))) continue;
-    return [
-      { role: 'other-entry', side: 1, claims: mapPair([ours, theirs], (term) => [inThisRun({ type: 'committed-entry', index, term })]) },
-    ];
+    return [{ role: 'other-entry', side: 1, claims: mapPair([ours, theirs], (term) => [{ type: 'committed-entry', index, term }]) }];
   }
   return [];
 }
@@ -173,9 +178,7 @@ export function entryContrasts(ranges: Pair<Range>): readonly Contrast[] {
 export function accountContrasts(compared: Compared, differences: readonly Difference[]): readonly Contrast[] {
   const [main] = differences;
   if (main === undefined) return [];
-  // These could be taken for general claims, but a few milliseconds can decide them.
-  const isOfThisRun = main.aspect === 'commit' || main.aspect === 'values';
-  const claims = mapPair(differenceClaims(compared, main), (claim) => [isOfThisRun ? inThisRun(claim) : claim]);
+  const claims = mapPair(differenceClaims(compared, main), (claim) => [claim]);
   return [{ role: 'other-account', side: 1, claims }];
 }
 

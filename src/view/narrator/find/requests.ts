@@ -25,6 +25,7 @@ function verdictOf(fate: RequestFate, frame: Frame): Verdict {
   if (fate.kind.type === 'transfer') return status === 'done' ? 'transferred' : status === 'open' ? 'transferring' : 'transfer-failed';
   if (status === 'refused') return status;
   if (fate.kind.type === 'read') return status === 'open' ? 'waiting' : 'unanswered';
+  if (status === 'unconfirmed' && fate.isAwaited) return 'awaited';
   if (status === 'discarded' || status === 'mismatch' || status === 'unconfirmed') return status;
   return fate.committed === undefined ? 'uncommitted' : 'committed';
 }

@@ -1,9 +1,11 @@
 /** Words a comparison. */
 
-import { type FrameNumber, mapPair, type Pair, type Side } from '#sim';
+import { type FrameNumber, mapPair, type Pair, type Side, type VirtualTime } from '#sim';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { Sentence } from '../../text/references.ts';
 import { saySame } from '../claims/meaning.ts';
+import type { Role } from '../claims/roles.ts';
+import type { Contrast } from '../find/contrasts.ts';
 import { type ComparisonSetup, tellComparison } from '../tell-comparison.ts';
 import { Words } from './words.ts';
 
@@ -17,10 +19,12 @@ export interface ComparedLine {
 
 export interface ComparisonText {
   readonly headlines: Pair<Sentence>;
-  readonly haveSameHeadline: boolean;
+  /** The first clauses of the headlines, as far as they say the same. */
+  readonly sharedHeadline: Sentence | undefined;
   readonly hasViolation: Pair<boolean>;
   /** The steps that state the outcomes. No key event lies between them and the end of the summaries. */
   readonly steps: Pair<FrameNumber>;
+  readonly haveSettled: boolean;
   /** In reading order. */
   readonly lines: readonly ComparedLine[];
   readonly differs: boolean;
@@ -30,6 +34,9 @@ export interface ComparisonText {
 
 interface ContrastText {
   readonly side: Side;
+  readonly role: Role;
+  /** If both runs state a time: the second run's sentence without its parts, and the time of the first. */
+  readonly times: { readonly second: Sentence; readonly first: VirtualTime } | undefined;
   readonly sentences: Pair<Sentence>;
   /** Whether a run's sentence says the same as its headline. */
   readonly isHeadline: Pair<boolean>;
@@ -37,12 +44,14 @@ interface ContrastText {
 
 export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>, text: Catalogue): ComparisonText {
   const sides = mapPair(setup.runs, (run) => new Words(run, text));
-  const { ranges, headlines, rows, differs, contrast, steps } = tellComparison(setup, frames, sides);
+  const { ranges, headlines, rows, differs, contrast, steps, haveSettled } = tellComparison(setup, frames);
+  const shared = [headlines, mapPair(headlines, (claims) => claims.slice(0, 1))].find(saySame);
   return {
     headlines: mapPair(headlines, (claims, side) => sides[side].headline(claims)),
-    haveSameHeadline: saySame(headlines),
+    sharedHeadline: shared && sides[0].headline(shared[0]),
     hasViolation: mapPair(ranges, ({ summary }) => summary.violations.length > 0),
     steps,
+    haveSettled,
     lines: rows.map((row) => {
       const label = sides[0].label(row.subject);
       const key = [row.kind, row.key ?? [], row.kind === 'request' ? label : []].flat().join(' ');
@@ -52,8 +61,17 @@ export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>
     differs,
     contrast: contrast && {
       side: contrast.side,
+      role: contrast.role,
+      times: timesOf(contrast, sides[1]),
       isHeadline: mapPair(contrast.claims, (claims, side) => saySame([claims, headlines[side]])),
       sentences: mapPair(contrast.claims, (claims, side) => sides[side][contrast.isHeadline ? 'headline' : 'sentences'](claims)),
     },
   };
+}
+
+function timesOf({ claims: [[first], [second]] }: Contrast, words: Words): ContrastText['times'] {
+  if (first === undefined || second === undefined || !('shares' in first && 'shares' in second)) return undefined;
+  // An outage that has not ended has no time to be compared with.
+  if (first.time === 0 || second.time === 0 || (first.type === 'outages' && !first.isOver)) return undefined;
+  return { second: words.sentences([{ ...second, shares: [] }]), first: first.time };
 }

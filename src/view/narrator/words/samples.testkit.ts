@@ -147,7 +147,7 @@ const VARIANTS = {
   'read-outdated': both('hasLease').map((facts) => ({ ...facts, other: 2, readIndex: 2 })),
   'logged-twice': both('isRetry'),
   verdict: [
-    ...each('verdict', ['committed', 'unconfirmed', 'uncommitted', 'doomed', 'discarded', 'refused', 'unsent', 'mismatch']),
+    ...each('verdict', ['committed', 'awaited', 'unconfirmed', 'uncommitted', 'doomed', 'discarded', 'refused', 'unsent', 'mismatch']),
     ...['waiting', 'unanswered'].map((verdict) => ({ verdict, requests: [READ] })),
     ...['transferred', 'transferring', 'transfer-failed'].map((verdict) => ({ verdict, requests: [TRANSFER] })),
     ...[[WRITE, REMOVAL], Array(3).fill(WRITE)].map((requests) => ({ verdict: 'committed', requests })),

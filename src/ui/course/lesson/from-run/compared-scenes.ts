@@ -1,24 +1,28 @@
 /** The scenes of the lesson that is made from a comparison: its set-up, and its result. It moves the session's playhead. */
 import { BOOKMARKS_KEPT, type Bookmark } from '#scenario';
 import { lastBoot, lastCommonFrame, type Session } from '#session';
-import { type FrameNumber, followsRaft, mapPair, type Pair, SIDES, type Side } from '#sim';
+import { type FrameNumber, mapPair, type Pair } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import { type RowStory, rowStory, sceneRows } from '#view/narrator';
-import { premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
+import { commandSentences, premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
 import { commandScenesOf } from '#view/narrator/range';
 import type { NarratedRun } from '#view/step';
 import { type Catalogue, sentenceOf } from '#view/text';
+import { changedSide, sideConditions } from '../../../compare/conditions.ts';
 import { comparisonFor } from '../../../compare/controller.ts';
 import { outcomeHeadline, ruleHeadline } from '../../../compare/headline.ts';
 import { outcomeFrames, outcomesAt } from '../../../compare/outcomes.ts';
+import { CONDITIONS } from '../../../compare/text/index.ts';
 import { type SlideText, withinLimits } from '../../../playback/narration/scenes/lesson-source.ts';
 import { highestTerm, REPETITION } from '../../../stage/skip/skip.ts';
 import { comparisonState, cursorOf, type OpenComparison } from '../../../state/comparison/comparison.ts';
-import { sideSettings, titleOfSettings } from '../../../state/comparison/side-titles.ts';
+import { labelOfCommand, sideSettings, titleOfSettings } from '../../../state/comparison/side-titles.ts';
 import { narratedRun } from '../../../state/steps/step.ts';
 import { STORY_WORDS } from '../text/index.ts';
 import { optionSentences } from './background.ts';
 import { fitsHeading, setUpScene } from './story-scenes.ts';
+
+const MOST_LATER_COMMANDS = 4;
 
 /** The last scene is the harm or the outcomes. The scenes of a preset describe only its first run, so only bookmarks precede it. */
 export async function comparedScenes(session: Session, text: Catalogue): Promise<readonly Bookmark[]> {
@@ -32,25 +36,25 @@ export async function comparedScenes(session: Session, text: Catalogue): Promise
   if (!isAtHarm && !isAtOutcome) await comparison.showOutcome();
   const [first, second] = shown();
   const words = withinLimits(resultText(open, shown(), text));
+  const { remark } = outcomesAt(open, shown(), text);
+  // The commands after an obstacle are not compared.
+  const end = remark?.type === 'inconclusive' ? remark.before[0] + 1 : first;
   // A scene names a step of the first run alone. If the second is further than that step implies, the next step covers it.
   const { versusStep, bookmarks } = session.store.getState();
   if (versusStep !== null && second > open.alignment.settledPairAt(0, first)[1]) await session.runTo(first + 1);
   // The bookmarks must not crowd out the scene for which the runs are compared.
   const earlier = bookmarks.filter(({ frame }) => frame < first).slice(0, BOOKMARKS_KEPT - 1);
   const isTold = earlier.length > 0 || open.rule !== undefined;
-  return [...(isTold ? earlier : setUpOf(open, first, text)), { frame: cursorOf(session), ...words }];
+  return [...(isTold ? earlier : setUpOf(open, end, text)), { frame: cursorOf(session), ...words }];
 }
 
 /** Returns undefined if the session has no comparison. */
 export function comparedTitle(session: Session, text: Catalogue): string | undefined {
   const { open } = comparisonState.get(session);
   if (open === undefined) return undefined;
-  return open.rule?.[text.language].title ?? changeTitle(open, text) ?? text.compare.slideName(...sideLabels(open, text));
-}
-
-/** Returns the side of the only run that has a changed rule. */
-function changedSide({ comparison: { sessions } }: OpenComparison): Side | undefined {
-  return SIDES.find((side) => !followsRaft(sessions[side].setup()) && followsRaft(sessions[side === 0 ? 1 : 0].setup()));
+  return (
+    open.rule?.[text.language].title ?? changeTitle(open, text) ?? CONDITIONS[text.language].lessonTitle(sideConditions(open, text)[1])
+  );
 }
 
 /** Names the changed rule, if only one of the runs has one. */
@@ -64,7 +68,12 @@ function changeTitle(open: OpenComparison, text: Catalogue): string | undefined 
 /** Says what the two runs are, which a phone cannot show side by side. */
 function differenceSentence(open: OpenComparison, text: Catalogue): string {
   const change = changeTitle(open, text);
-  return change === undefined ? text.situation.compared(...sideLabels(open, text)) : STORY_WORDS[text.language].changedRule(change);
+  if (change !== undefined) return STORY_WORDS[text.language].changedRule(change);
+  const { versus, comparison } = open;
+  const words = CONDITIONS[text.language];
+  return versus.type === 'without'
+    ? words.omitted(labelOfCommand(text, comparison.sessions[0], versus.position))
+    : words.bothRuns(...sideConditions(open, text));
 }
 
 /** Where both runs get the same commands, the set-up is that of the first open question. Otherwise it stands where their commands part. */
@@ -80,7 +89,19 @@ function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): r
   const otherPremises = premisesAt(narratedRun(second), open.alignment.settledPairAt(0, frame)[1]);
   const { whichDiffers: question, twoRuns: fallback } = text.situation;
   const { title } = session.store.getState();
-  const options = [...optionSentences([session.setup(), second.setup()], text), differenceSentence(open, text)];
+  const setups = [session.setup(), second.setup()];
+  // An option that both runs have is not what the slide is about.
+  const differing = setups.map((setup) => ({
+    ...setup,
+    preVote: setup.preVote && !setups.every(({ preVote }) => preVote),
+    checkQuorum: setup.checkQuorum && !setups.every(({ checkQuorum }) => checkQuorum),
+  }));
+  const options = [
+    open.versus.type === 'branch' ? '' : laterCommands(run, frame, outcome, text),
+    ...optionSentences(changedSide(open) === undefined ? differing : setups, text),
+  ]
+    .filter(Boolean)
+    .concat(differenceSentence(open, text));
   if (story !== undefined) return [{ ...setUpScene(run, story, { title, question, fallback, options, otherPremises }, text), frame }];
   const note = text.screen.sentences([
     ...stateSentences(run, frame, text, sharedPremises(premisesAt(run, frame), otherPremises)),
@@ -89,19 +110,23 @@ function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): r
   return [{ frame, ...withinLimits({ name: title || fallback, note }, question) }];
 }
 
+/** The question is about the outcome, so it needs the commands that are still to come, unless they are too many to read. */
+function laterCommands(run: NarratedRun, after: FrameNumber, outcome: FrameNumber, text: Catalogue): string {
+  const told = (commandScenesOf(run)?.all() ?? []).flatMap(({ commands }) =>
+    commandSentences(
+      run,
+      commands.filter(({ frame }) => frame > after && frame <= outcome),
+      text,
+    ),
+  );
+  const [first, ...others] = told;
+  return first === undefined || told.length > MOST_LATER_COMMANDS ? '' : text.screen.sentences([text.situation.next(first), ...others]);
+}
+
 function openStory(run: NarratedRun, outcome: FrameNumber, text: Catalogue): RowStory | undefined {
   const stories = sceneRows(run, commandScenesOf(run)?.all() ?? [], outcome, text).map((row) => rowStory(run, row, outcome));
   const possible = stories.filter(({ setUp, isPreparation }, at) => setUp !== undefined && !(isPreparation && at < stories.length - 1));
   return possible.find(({ isOpen }) => isOpen) ?? possible.at(-1);
-}
-
-/** The stage has the full titles of both sides, so a slide names only what tells them apart. */
-function sideLabels(open: OpenComparison, text: Catalogue): Pair<string> {
-  const settings = sideSettings(text, open.versus, open.comparison.sessions);
-  return mapPair(settings, (all, side) => {
-    const own = all.filter(({ key }) => settings[side === 0 ? 1 : 0].every((other) => other.key !== key));
-    return side === changedSide(open) ? text.situation.changed : titleOfSettings(text, own.length > 0 ? own : all, true);
-  });
 }
 
 function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): SlideText {
@@ -111,20 +136,33 @@ function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catal
     return { name: open.rule[text.language].title, note: sentences([consequence, detail]) };
   }
   const outcome = withEndings(open, frames, text);
-  const labels = sideLabels(open, text);
-  const { text: headline, detail } = outcomeHeadline(open, outcome, labels, text);
-  if (outcome.contrast === undefined && outcome.remark?.type !== 'inconclusive') return sharedResult(outcome, labels, headline, text);
+  const { contrast, remark } = outcome;
+  const { text: headline, detail } = outcomeHeadline(open, outcome, text);
+  if (contrast === undefined && remark?.type !== 'inconclusive') return sharedResult(outcome, sideConditions(open, text), headline, text);
   // The second run is the one that the lecturer has changed, so its result is the news.
-  if (outcome.contrast?.side === 0 && fitsHeading(detail)) return { name: detail, note: headline };
+  if (contrast?.side === 0 && remark === undefined && fitsHeading(detail)) return { name: detail, note: headline };
   if (fitsHeading(headline)) return { name: headline, note: detail };
-  return { name: outcome.contrast === undefined ? text.compare.label : text.situation.differ, note: sentences([headline, detail]) };
+  return { name: briefHeading(outcome, sideConditions(open, text)[1], text), note: sentences([headline, detail]) };
+}
+
+/** Heads a slide whose sentences are too long for that. */
+function briefHeading({ contrast, hasViolation, sharedHeadline }: ComparedOutcome, condition: string, text: Catalogue): string {
+  const { situation: words } = text;
+  if (contrast === undefined) return text.compare.label;
+  const headings = [
+    contrast.times && words.insteadOf(contrast.times.second.text, contrast.times.first),
+    contrast.role === 'other-violation' && hasViolation[0] !== hasViolation[1] && words.oneViolation,
+    contrast.role === 'other-history' && sharedHeadline && words.otherWay,
+    CONDITIONS[text.language].effect(condition),
+  ];
+  return headings.find((heading) => heading && fitsHeading(heading)) || words.differ;
 }
 
 /** The contrast names only the first difference. A slide also says how a run ends, if its picture would not match that sentence alone. */
 function withEndings(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
   const outcome = outcomesAt(open, frames, text);
   const { contrast, headlines, hasViolation } = outcome;
-  if (contrast === undefined) return outcome;
+  if (contrast === undefined || outcome.remark !== undefined) return outcome;
   const terms = mapPair(open.comparison.sessions, (session, side) => highestTerm(session.frame(frames[side])));
   const sentences = mapPair(contrast.sentences, (sentence, side) => {
     const hasMoreToSay = hasViolation[side === 0 ? 1 : 0] || terms[side] - Math.min(...terms) >= REPETITION.terms;
@@ -135,14 +173,15 @@ function withEndings(open: OpenComparison, frames: Pair<FrameNumber>, text: Cata
 }
 
 /** Says what both runs did. Their headlines can still differ in a detail, such as which node has won. */
-function sharedResult({ headlines, haveSameHeadline }: ComparedOutcome, labels: Pair<string>, remark: string, text: Catalogue): SlideText {
-  const { situation: words, screen, compare } = text;
-  const both = words.inBoth(headlines[0].text);
-  if (haveSameHeadline) {
-    return fitsHeading(both) ? { name: both, note: remark } : { name: words.alike, note: screen.sentences([both, remark]) };
-  }
-  return {
-    name: words.alike,
-    note: screen.sentences([...mapPair(headlines, (each, side) => compare.inRun(labels[side], each.text)), remark]),
-  };
+function sharedResult(
+  { headlines, sharedHeadline }: ComparedOutcome,
+  conditions: Pair<string>,
+  remark: string,
+  text: Catalogue,
+): SlideText {
+  const { situation: words, screen, language } = text;
+  const both = sharedHeadline && words.inBoth(sharedHeadline.text);
+  if (both !== undefined) return fitsHeading(both) ? { name: both, note: remark } : { name: words.alike, note: both };
+  const each = mapPair(headlines, (headline, side) => CONDITIONS[language].stated(conditions[side], headline.text));
+  return { name: words.alike, note: screen.sentences(each) };
 }

@@ -40,7 +40,7 @@ export const COMMANDS_EN = {
     other: 'it has no effect here',
   },
   otherRole: (command: string, node: NodeId, isLeader: boolean): string =>
-    `At “${command}”, node ${node} is ${isLeader ? 'a' : 'not the'} leader here.`,
+    `At “${command}”, node ${node} leads only in the ${isLeader ? 'second' : 'first'} run.`,
   redirected: (command: string, node: NodeId): string => `In the second run, “${command}” goes to that run’s leader, node ${node}.`,
   keptLeader: (node: NodeId): string => `The first timeouts are set so that node ${node} wins the first election again.`,
 };

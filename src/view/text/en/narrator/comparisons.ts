@@ -1,18 +1,22 @@
 /** English: the claims that only a comparison makes. */
 import type { ComparisonFacts } from '../../../narrator/claims/comparisons.ts';
 import type { Clauses } from '../../../narrator/claims/wording.ts';
+import type { LeadershipEnd } from '../../../summary/facts.ts';
 import { verb } from '../free-play/phrases.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
 import { ENDS, winCount } from './leaders.ts';
 
+function ending(end: LeadershipEnd): string {
+  if (end.cause === 'transfer') return 'handed over its leadership';
+  return end.cause === 'removed' ? 'stepped down as it was no longer a voter' : ENDS[end.cause](end);
+}
+
 export const COMPARISONS_EN: Clauses<ComparisonFacts> = {
   'any-violation': ({ isViolated }) => `${isViolated ? 'A' : 'No'} property is violated`,
   'won-term': ({ node, term }) => `${ref.Node(node)} won term ${term}`,
   leadership: ({ leadership: { node, term, end } }) =>
-    end === undefined
-      ? `${ref.Node(node)} still leads term ${term}`
-      : `The leader of term ${term}, ${ref.node(node)}, ${end.cause === 'removed' ? 'is ' : ''}${ENDS[end.cause](end)}`,
+    `${ref.Node(node)} ${end === undefined ? `remained the leader of term ${term}` : ending(end)}`,
   'win-count': ({ count }) => winCount(count),
   term: ({ nodes, term }) => `${some(nodes)} ${verb(nodes, 'is', 'are')} in term ${term}`,
   'first-attempt': ({ request, wasRetried }, names) =>
@@ -22,6 +26,6 @@ export const COMPARISONS_EN: Clauses<ComparisonFacts> = {
   'kept-up': ({ nodes }) => `${some(nodes)} did not fall far behind`,
   'no-snapshot': ({ nodes }) => `${some(nodes)} installed no snapshot`,
   'committed-entry': ({ index, term }) => `The committed entry ${index} is from term ${term}`,
-  value: ({ key, value }) => (value === undefined ? `${key} has no value` : `${key} has the value ${value}`),
+  value: ({ key, value }) => (value === undefined ? `The key ${key} has no value` : `The value of ${key} is ${value}`),
   'not-requested': ({ request, isRepeat }, names) => `${names.request(request)} was ${isRepeat ? 'requested less often' : 'not requested'}`,
 };

@@ -39,7 +39,7 @@ export const COMMANDS_ZH: Words<typeof COMMANDS_EN> = {
     'too-long': '运行已达到上限',
     other: '它在这里不起作用',
   },
-  otherRole: (command, node, isLeader) => `执行“${command}”时，节点 ${node} 在这里${isLeader ? '是' : '不是'}领导者。`,
+  otherRole: (command, node, isLeader) => `执行“${command}”时，节点 ${node} 只在第${isLeader ? '二' : '一'}次运行中是领导者。`,
   redirected: (command, node) => `在第二次运行中，“${command}”发给了该运行的领导者节点 ${node}。`,
   keptLeader: (node) => `已设定首次超时，使节点 ${node} 再次赢得第一次选举。`,
 };

@@ -1,6 +1,8 @@
 /** Chinese: the set-up of a story. */
+
 import type { NodeId } from '#raft';
 import type { Words } from '../../catalogue.ts';
+import { duration } from '../../duration.ts';
 import type { SITUATION_EN } from '../../en/free-play/situation.ts';
 import { whole } from '../../whole.ts';
 import { nodes } from '../words.ts';
@@ -40,12 +42,14 @@ export const SITUATION_ZH: Words<typeof SITUATION_EN> = {
   situation: '当前情况',
   result: '结果',
   twoRuns: '同一情形的两次运行',
-  compared: (first, second) => `对比两次运行：${first}；${second}。`,
   whichDiffers: '两次运行的结果会不同吗？',
-  changed: '修改规则后',
-  differ: '两次运行的结果不同',
+  next: (told) => `随后，${told}`,
+  differ: '两次运行的不同之处',
+  otherWay: '结果相同，过程不同',
+  oneViolation: '只有一次运行违反了性质',
+  insteadOf: (told, time) => `${told.slice(0, -1)}，而不是 ${duration(time)}`,
   alike: '两次运行的结果相同',
-  inBoth: (told) => `两次运行中：${told}`,
+  inBoth: (told) => `在两次运行中，${told}`,
   skip: {
     going: (count, terms) => `正在跳过 ${skipped(count, terms)}…`,
     done: (count, terms) => `已跳过 ${skipped(count, terms)}。`,

@@ -12,7 +12,9 @@ export const COMPARISONS_ZH: Clauses<ComparisonFacts> = {
   'any-violation': ({ isViolated }) => (isViolated ? '有性质被违反' : '没有性质被违反'),
   'won-term': ({ node, term }) => `${ref.node(node)} 赢得了任期 ${term}`,
   leadership: ({ leadership: { node, term, end } }) =>
-    end === undefined ? `${ref.node(node)} 仍是任期 ${term} 的领导者` : `任期 ${term} 的领导者${ref.node(node)} ${ENDS[end.cause](end)}`,
+    end === undefined
+      ? `${ref.node(node)} 一直是任期 ${term} 的领导者`
+      : `${ref.node(node)} ${end.cause === 'transfer' ? '移交了领导权' : ENDS[end.cause](end)}`,
   'win-count': ({ count }) => winCount(count),
   term: ({ nodes, term }) => tight(`${some(nodes)} 处于任期 ${term}`),
   'first-attempt': ({ request, wasRetried }, names) =>
