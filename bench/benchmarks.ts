@@ -42,6 +42,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'space-time', target: 'page', summary: 'a step in the Space-time view' },
   { name: 'disk-view', target: 'page', summary: 'a step in the Disk view with 200 and 2,000 records' },
   { name: 'playback', target: 'page', summary: 'CPU time per animation frame', module: 'playback-figures' },
+  { name: 'figures', target: 'page', summary: 'an article with one embedded run, and with ten (Linux only)', isLong: true },
   { name: 'logs-in-page', target: 'page', summary: 'the page reading 200 MB of logs (Linux only)', isLong: true },
   { name: 'database', target: 'page', summary: 'the page opening etcd snapshots of 100 MB and 1 GB (Linux only)', isLong: true },
   { name: 'soak', target: 'page', summary: 'memory of a page that stays open', isLong: true },
