@@ -185,3 +185,15 @@ test('Share previews the embed whose code it gives', async ({ page }) => {
   await cluster.button(EN.share.link).click();
   await expect(dialogs(page).link).toHaveValue(/\/#leader-crash\?step=116&view=space-time&axis=time$/);
 });
+
+test('an embed opens at its first step although that was chosen before the preview was ready', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=116', 'learn');
+  const chosen = Promise.withResolvers();
+  await page.route(/embed=1/, (route) => chosen.promise.then(() => route.continue()));
+  await header(page).share.click();
+  await cluster.button(EN.share.embed).click();
+  await page.getByRole('radio', { name: choices.opens.atStart }).check();
+  chosen.resolve();
+  await expect(dialogs(page).embedCode).toHaveValue(/#leader-crash\?step=39"/);
+});

@@ -48,7 +48,9 @@ export function EmbedDialog({ title, segments, link, isLesson, state, onChange, 
   const { share } = useText();
   const [device, setDevice] = useState<keyof typeof WIDTHS>(useIsNarrow() ? 'phone' : 'laptop');
   const choices = isLesson ? { act: state.choices.act, views: state.choices.views } : state.choices;
-  const isAutomatic = !isLesson && choices.from === undefined && choices.to === undefined && !state.opensAtStart;
+  // The author may choose before the first preview is ready, and opening at the start needs that preview's range.
+  const isUnchosen = choices.to === undefined && !state.opensAtStart;
+  const isAutomatic = !isLesson && choices.from === undefined && (isUnchosen || state.automatic === undefined);
   const isUsable = link !== '' && !isTooLong(link);
   return (
     <Dialog title={title} tools={segments} onClose={onClose} className={styles.embedding}>
