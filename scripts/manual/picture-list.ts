@@ -97,7 +97,8 @@ const waitForHarm: Picture['prepare'] = (page) => page.locator('[data-harm="true
 export const PICTURES: Readonly<Record<string, Picture>> = {
   ...Object.fromEntries(MARK_PICTURES),
   course: { address: '#learn?chapter=replication', crop: FIGURE, window: [980, 768], prepare: playFigure },
-  inside: { address: '#inside-write?step=30', crop: MAIN_VIEW, window: [1024, 840] },
+  sites: { address: '?embed=1&views=off#three-sites?step=78' },
+  latency: { address: '?embed=1&views=off#rolling-restart?step=354' },
   'be-the-node': { address: '#?lesson=decide/2', prepare: (page) => click(page, 'Step 9 of 10') },
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
