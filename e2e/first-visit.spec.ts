@@ -142,7 +142,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await goOn(/^Restart node/, DESK);
   await told(/Now cut the leader off/);
   await goOn('Isolate the leader', PHONE);
-  await told(/is cut off from a majority, but still acts as the leader of term \d/);
+  await told(/Behind the partition, node \d still acts as the leader of term \d/);
   await goOn(/^Heal/, PHONE);
   await told(/The network heals/);
   await told(/Now write a value/);

@@ -20,7 +20,7 @@ test('the button skips to the outcome of an isolated leader', async ({ page }) =
   await cluster.open('#calm-election?step=60', 'learn');
   await cluster.choose('faults', 'Isolate the leader');
   await cluster.button('Skip to the outcome').click();
-  await expect(narration(page)).toContainText(/Node \d is cut off from a majority, but still acts as the leader/);
+  await expect(narration(page)).toContainText(/Behind the partition, node \d still acts as the leader/);
 });
 
 test('in Present, the key skips to the outcome of a crash', async ({ page }) => {

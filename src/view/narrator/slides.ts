@@ -3,11 +3,11 @@
  * Invariant: the steps of a row's slides ascend strictly, from its first command to its outcome.
  */
 
-import { type EventKind, type Frame, type FrameNumber, nodeOf } from '#sim';
+import { type ClusterSetup, type EventKind, type Frame, type FrameNumber, nodeOf } from '#sim';
 import type { NarratedRun } from '../step/run.ts';
 import { stepAt } from '../step/step.ts';
 import { stepClauses } from '../step/step-text.ts';
-import { hasOutcomes } from '../summary/summary.ts';
+import { hasOutcomes, summarize } from '../summary/summary.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { afterBoots } from './commands/situation.ts';
 import { commandScenesOf, type GivenCommand } from './range/command-scenes.ts';
@@ -78,6 +78,16 @@ export function rowStory(run: NarratedRun, row: SceneRow, head: FrameNumber): Ro
     consequence: scenes.length > 2 ? commandScenesOf(run)?.stepOf(row.first) : isRepeated ? consequence : undefined,
     isOpen: firstTurn !== undefined || news?.groups.some(({ status }) => status !== 'done') === true,
     isPreparation: isFresh && news?.winner !== undefined && commands.length === 1 && commands[0]?.command.type === 'campaign',
+  };
+}
+
+/** An option is worth its definition only if it has stopped a campaign or ended a leadership by the step `to`. */
+export function optionsAtWork(run: NarratedRun, to: FrameNumber): Pick<ClusterSetup, 'preVote' | 'checkQuorum'> {
+  if (!hasOutcomes(run.setup())) return { preVote: false, checkQuorum: false };
+  const { commands, leaders, campaigns } = summarize(run, 0, to);
+  return {
+    preVote: campaigns.some(({ preVotes, frame }) => preVotes > 0 && frame >= (commands[0] ?? 0)),
+    checkQuorum: leaders.some(({ end }) => end?.cause === 'no-quorum'),
   };
 }
 

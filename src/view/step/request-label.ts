@@ -8,6 +8,7 @@ export function requestLabel({ kind }: Pick<RequestFate, 'kind'>, text: Catalogu
   if (kind.type === 'transfer') return words.transfer(kind.to);
   if (kind.type === 'change') return kind.roleChange ? words[kind.roleChange.type](kind.roleChange.node) : words.change(kind.changes);
   const { op } = kind;
+  if (op.type === 'get' && op.local) return text.screen.op.getLocally(onOneLine(op.key));
   const operand = 'value' in op ? writeName(text, op) : onOneLine(op.key);
   return `${op.type} ${operand}`;
 }

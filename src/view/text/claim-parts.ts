@@ -1,7 +1,7 @@
 /** Helpers that read the parts of a claim in the same way for every language. */
 import type { NodeFailure } from '#node';
 import type { ConfState, Message, NodeId } from '#raft';
-import type { Hindrance, LagPart } from '../narrator/claims/followers.ts';
+import type { Absence, Hindrance, LagPart } from '../narrator/claims/followers.ts';
 import type { Names } from '../narrator/claims/wording.ts';
 import type { Note, NoteKind } from '../summary/notes.ts';
 
@@ -26,6 +26,12 @@ export function mostOf(parts: readonly LagPart[]): number {
 /** A sentence about several followers names a cause only if it is the same for all. */
 export function sharedCause(parts: readonly LagPart[]): Hindrance | undefined {
   return shared(parts, ({ cause }) => cause)?.cause;
+}
+
+/** Names absent voters regardless of their causes. */
+export function joined(absences: readonly Absence[]): Omit<Absence, 'cause'> {
+  const nodes = absences.flatMap((absence) => absence.nodes).sort((a, b) => a - b);
+  return { nodes, sites: absences.length === 1 ? absences[0]?.sites : undefined };
 }
 
 /** Says what distinguishes a configuration from an earlier one. */
@@ -54,6 +60,8 @@ export function isGrantedVote({ type, reject }: Message): boolean {
 /** Notes of one kind, summed up. */
 export interface Tally extends Pick<Note, 'arrival' | 'isRestart' | 'isAgain'> {
   readonly count: number;
+  /** It includes the notes that another sentence has told. */
+  readonly total: number;
   readonly nodes: readonly NodeId[];
 }
 
@@ -62,8 +70,8 @@ export type Noted<Kind extends NoteKind> = Tally & { readonly last: Note<Kind>['
 /** For each kind, the clause for some notes, and the one for none. */
 export type NoteWords = { readonly [Kind in NoteKind]: readonly [some: (noted: Noted<Kind>, names: Names) => string, none: string] };
 
-export function notedOf(notes: readonly Note[]): Noted<NoteKind> {
+export function notedOf(notes: readonly Note[], total: number): Noted<NoteKind> {
   const { subject, arrival } = notes.at(-1) as Note;
   const [isRestart, isAgain] = [notes.every((note) => note.isRestart), notes.every((note) => note.isAgain)];
-  return { count: notes.length, nodes: nodesOf(notes), last: subject, arrival, isRestart, isAgain };
+  return { count: notes.length, total, nodes: nodesOf(notes), last: subject, arrival, isRestart, isAgain };
 }

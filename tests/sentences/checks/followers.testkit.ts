@@ -76,6 +76,9 @@ const CATCH_UPS = {
 function isCause(run, { node: id, cause }) {
   if (cause === undefined) return true;
   const { type, isOver } = cause;
+  const isFull = ({ id: peer, state, paused }) => peer === id && state === 'StateReplicate' && paused;
+  const hasFullWindow = ({ nodes, number }) => nodes.some(({ progress }) => progress.some(isFull)) && lacks(run, id, number) > 0;
+  if (type === 'window') return cause.size === run.setup.maxInflightMsgs && run.frames.some(hasFullWindow);
   const isSlowDisk = ({ faults }) => faults.flushLatency > run.setup.flushLatency;
   const waitsForDisk = ({ number }) => run.node(id, number)?.flushDue > 0 && isSlowDisk(run.node(id, number)) && lacks(run, id, number) > 0;
   if (type === 'slow-disk') return run.frames.some(waitsForDisk) && (isOver || isSlowDisk(run.node(id)));
@@ -164,6 +167,12 @@ const areAbsent = (run, leader, absences) =>
     ({ cause, nodes, sites }) => areSites(run, sites, nodes) && eachNode(run, nodes, (node) => ABSENCES[cause](run, node, leader)),
   );
 
+export function servesWithout(run, absences) {
+  const { leader } = run;
+  const absent = absences.flatMap(({ nodes }) => nodes);
+  return areAbsent(run, leader, absences) && isMajority(leader.conf, (voter) => !absent.includes(voter));
+}
+
 function wereNotNeeded(run, { absences }) {
   const absent = absences.flatMap(({ nodes }) => nodes);
   return run.named
@@ -196,5 +205,10 @@ export const FOLLOWER_CHECKS = {
     return leads(leader) && isShare(run, leader, (node) => acknowledges(run, leader)(node) && node.term <= leader.term, reached);
   },
   absent: (run, { leader, absences }) => leads(run.node(leader)) && areAbsent(run, run.node(leader), absences),
+  'keeps-majority': (run, { leader, absences }) => run.leader.id === leader && servesWithout(run, absences),
+  regained: (run, { leader, nodes }) => {
+    const answers = (then, id) => acknowledges(then, then.node(leader))(then.node(id)) && then.node(id).term <= then.node(leader).term;
+    return run.leader.id === leader && nodes.every((id) => answers(run, id) && !answers(at(run, run.from), id));
+  },
   'not-needed': wereNotNeeded,
 };

@@ -120,6 +120,19 @@ function hadForgotten(run, { node, winner }) {
 const isLeader = (run, { node }) => leads(run.node(node));
 
 export const LEADER_CHECKS = {
+  rejoined: (run, { nodes, leader }) =>
+    run.leader.id === leader &&
+    run.leaders.at(-1).won <= run.from &&
+    nodes.every((id) => run.node(id, run.from).lead === 0 && run.node(id).lead === leader),
+  'kept-term': (run, { nodes }) =>
+    nodes.every((id) => run.campaigns.findLast(({ node }) => node === id).isPreVote && run.node(id).term <= run.leading[0].term),
+  'raised-term': (run, { node }) => {
+    const { term } = run.node(node, run.from);
+    return (
+      run.campaigns.some((each) => each.node === node && each.term === term && !each.isPreVote) &&
+      !run.leaders.some((each) => each.term === term && each.won <= run.from)
+    );
+  },
   elected: (run, { node, term }) => leadsAfterWin(run, node) && run.node(node).term === term,
   reelected: (run, { node }) =>
     leadsAfterWin(run, node) && run.leaders.findLast(({ term }) => term < latestWin(run, node).term).node === node,

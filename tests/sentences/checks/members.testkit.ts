@@ -2,7 +2,17 @@
 import { changesIn } from '#sim';
 import { installersOf, lacks } from '../changes-oracle.testkit.ts';
 import { leads, runs } from '../evidence.testkit.ts';
-import { areSame, eachNode, exchanges, halvesOf, isMemberOf, lacksSnapshot, ofRequest, stepsOf } from './shared.testkit.ts';
+import {
+  areSame,
+  eachNode,
+  exchanges,
+  halvesOf,
+  isMajorityOfNodes,
+  isMemberOf,
+  lacksSnapshot,
+  ofRequest,
+  stepsOf,
+} from './shared.testkit.ts';
 
 const keyOf = ({ voters, votersOutgoing, learners }) => JSON.stringify([voters, votersOutgoing, learners]);
 
@@ -76,6 +86,9 @@ export const MEMBER_CHECKS = {
   'joint-blocked': isBlocked,
   'change-repeated': ofRequest(isRepeatedChange),
   unaware: areUnaware,
+  'change-unknown': (run, { nodes }) =>
+    eachNode(run, nodes, (node) => node.commit < configurationsOf(run).at(-1).fact.index && !isMajorityOfNodes(run, node, runs)),
+  'left-out': (run, { node, leader }) => run.leader.id === leader && !isMemberOf(run.leader.conf, node),
   'no-machine': (run, { nodes }) =>
     nodes.every((id) => run.node(id) === undefined && run.last.nodes.some(({ conf }) => isMemberOf(conf, id))),
   'removed-still-leads': isRemovedLeader,

@@ -60,6 +60,15 @@ function isNoted(run, note, { kind, isEarlier }) {
   return isInFrame && (!isEarlier || note.frame <= run.from) && (CONDITIONS[kind]?.(run, note) ?? true);
 }
 
+/** A scene also counts the retries that preceded its commands, if no earlier scene could. */
+function hasTrueTotal(run, { kind, total }) {
+  const retries = run.frames.filter(({ event }) => event.type === 'retry');
+  return kind !== 'retry' || (total <= retries.length && total >= retries.filter(({ number }) => number > run.from).length);
+}
+
 export const NOTE_CHECKS = {
-  notes: (run, claim) => (claim.parts.length === 0 ? hasNone(run, claim.kind) : claim.parts.every((note) => isNoted(run, note, claim))),
+  notes: (run, claim) =>
+    claim.parts.length === 0
+      ? hasNone(run, claim.kind)
+      : claim.parts.every((note) => isNoted(run, note, claim)) && hasTrueTotal(run, claim),
 };

@@ -75,6 +75,12 @@ export const REQUEST_HISTORY_CHECKS = {
       appliedAt(run, request, 'Applied').length === 1 &&
       isRetry === retriesOf(run, request).length > 0,
   ),
+  'executed-twice': ofRequest((run, request, { isRetry, effect }) => {
+    const executions = run.factsOf('Applied').filter(({ fact }) => JSON.stringify(fact.op) === JSON.stringify(request.kind.op));
+    const hasValue = ({ node, step }) => run.node(node, step).pairs.get(effect.key) === effect.value;
+    const isShown = effect === undefined || (executions.some(hasValue) && effect.instead + request.kind.op.value === effect.value);
+    return new Set(executions.map(({ fact }) => fact.index)).size > 1 && isRetry === retriesOf(run, request).length > 0 && isShown;
+  }),
   'logged-twice': ofRequest(
     (run, request, { isRetry }) => entryCountOf(run, request) > 1 && isRetry === retriesOf(run, request).length > 0,
   ),
@@ -85,7 +91,8 @@ export const REQUEST_HISTORY_CHECKS = {
   'read-waited': ofRequest(hasWaited),
   'read-forgotten': ofRequest(wasForgotten),
   'read-was-earlier': ofRequest((run, read, { write, value }) => {
-    const { step, kind } = run.request(write);
+    const { kind } = run.request(write);
+    const [{ step }] = run.commitsOf(run.request(write));
     return (
       statusOf(run, read) !== 'pending' && run.callOf(read).result.value === value && read.step < step && kind.op.key === read.kind.op.key
     );

@@ -138,7 +138,13 @@ function isReplaced(run, request, { entry }) {
   });
 }
 
-function wasUnsaved(run, request, { node }) {
+function isSuperseded(run, request, { isAtIndex }) {
+  const copies = run.last.nodes.flatMap((node) => entryOf(run, request, node) ?? []);
+  const hasRival = (own) => run.commits.some(({ entry }) => entry.index === own.index && entry.term !== own.term);
+  return isDoomed(run, request) && (hasTwin(run, request) || copies.length === 0 || copies.some((own) => hasRival(own) === isAtIndex));
+}
+
+function wasUnsaved(run, request, node) {
   const crashes = run.commands.filter(({ step, command }) => step > run.from && command.type === 'crash' && command.node === node);
   return crashes.some(({ step }) => entryOf(run, request, run.node(node, step - 1)) && !entryOf(run, request, run.node(node, step)));
 }
@@ -257,13 +263,26 @@ export const REQUEST_CHECKS = {
   ),
   holders: ofEntries((run, request, { nodes }) => areSame(run.holdersOf(request), nodes)),
   'in-no-log': ofRequest((run, request, { node }) => request.node === node && isInNoLog(run, request)),
+  'compared-value': ofRequest((run, request, { key, expected, value }) => {
+    const { node, step } = run.factsOf('Applied').find(({ fact }) => fact.call === request.call);
+    const values = [step - 1, step].map((at) => run.node(node, at).pairs.get(key) ?? null);
+    return isMismatch(run, request) && request.kind.op.expect === expected && value !== expected && values.includes(value);
+  }),
+  'still-saving': ofEntries((run, request, { nodes }) =>
+    nodes
+      .map((id) => run.node(id))
+      .every((node) => node.durable.last.index < entryOf(run, request, node).index && node.faults.flushLatency > run.setup.flushLatency),
+  ),
   unacknowledged: ofNamedRequest(isUnacknowledged),
   'leader-lacks': ofEntries((run, request, { node }) => run.leader.id === node && !run.holdersOf(request).includes(node)),
   'forwarding-lost': ofEntries(wasForwardedInVain),
-  superseded: ofRequest(isDoomed),
+  'forwarding-queued': ofRequest(
+    (run, request, { node, leader }) => forwardOf(run, request, node, leader) && run.node(leader).paused && !run.wasEverStored(request),
+  ),
+  superseded: ofRequest(isSuperseded),
   replaced: ofRequest(isReplaced),
-  unsaved: ofEntries(wasUnsaved),
-  'safely-discarded': ofRequest((run, request) => run.allowsForecast && isUncommitted(run, request)),
+  unsaved: ofEntries((run, request, { nodes }) => nodes.every((node) => wasUnsaved(run, request, node))),
+  'safely-discarded': (run, { requests }) => run.allowsForecast && requests.every((each) => isUncommitted(run, run.request(each))),
   'refused-because': (run, claim) => claim.requests.every((request) => wasRefused(run, run.request(request), claim)),
   'never-written': ofNamedRequest((run, read, { key }) => {
     const writes = [...run.requests, ...steadyRequests(run)].filter(({ kind }) => kind.type === 'write' && kind.op.key === key);

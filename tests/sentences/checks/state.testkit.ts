@@ -21,7 +21,6 @@ import {
   linkOf,
   mayWin,
   ofRequest,
-  stepsOf,
 } from './shared.testkit.ts';
 
 /** `src/view/narrator/tests/claims.test.ts` checks forecasts by continuing runs. Here they must only be allowed. */
@@ -71,8 +70,8 @@ const STATEMENTS = {
 
 /** These rules explain an event, which must therefore have happened. */
 const RULES_AT_WORK = {
-  'awaits-timeout': (run) => run.allowsForecast && run.losses.some(({ step, lostBy }) => step > run.from && lostBy === 'dropped'),
-  'sends-entries': (run) => stepsOf(run).some(({ event }) => event.flight?.message.entries.length > 0),
+  'awaits-timeout': (run) =>
+    run.allowsForecast && run.losses.some(({ step, lostBy }) => step > run.from && (lostBy === 'dropped' || lostBy === 'chance')),
   'sends-snapshot': (run) => hasFactInRange(run, 'SnapshotInstalled'),
   'commit-beyond-log': (run) =>
     run

@@ -1,6 +1,7 @@
 /** Checks the claims about latencies and outages. */
 import { hasMajority, serverAt as linkedLeaderAt, roundTripOf, siteNameOf, winsOf } from '../changes-oracle.testkit.ts';
 import { lastEntryOf } from '../evidence.testkit.ts';
+import { servesWithout } from './followers.testkit.ts';
 import { steadyRequests } from './requests.testkit.ts';
 import { acknowledges, at, isMajorityOfNodes, isSlowLink } from './shared.testkit.ts';
 
@@ -146,7 +147,8 @@ export const TIME_CHECKS = {
     const wasSo = claim.before === undefined || writes.some(({ askedAt, endedAt }) => endedAt - askedAt === claim.before);
     return wasSo && writes.slice(-5).some((call) => tookThatLong(run, call, claim));
   },
-  'writes-go-on': (run) =>
+  'writes-go-on': (run, { absences }) =>
+    (absences.length === 0 || servesWithout(run, absences)) &&
     [run.frames[run.from], run.last].every(({ steady }) => steady.every > 0) &&
     run.last.steady.acknowledged > run.frames[run.from].steady.acknowledged &&
     serverAt(run, run.last) !== undefined,

@@ -136,7 +136,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'lost-disk',
     [
       'Node 1’s disk is lost\\. Its votes are lost too, so it must never rejoin under its old ID\\. A new node can replace it\\.',
-      'A new node is added: node 4\\.',
+      'A new node, node 4, starts\\.',
     ],
   ],
   [

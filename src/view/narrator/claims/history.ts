@@ -21,6 +21,9 @@ export interface HistoryFacts {
   'change-repeated': { request: Request; index: Index };
   /** These removed nodes do not know of it. The elections of the `campaigners` among them have had this effect. */
   unaware: { nodes: readonly NodeId[]; campaigners: readonly NodeId[]; effect: 'deposes' | 'ignored' | 'none' };
+  /** These voters of the latest configuration still use an earlier one, too few of whose voters run. */
+  'change-unknown': { nodes: readonly NodeId[] };
+  'left-out': { node: NodeId; leader: NodeId };
   'no-machine': { nodes: readonly NodeId[] };
   'removed-still-leads': { node: NodeId };
 
@@ -58,7 +61,12 @@ export interface HistoryFacts {
   'rival-ignored': { node: NodeId; leader: NodeId };
 
   /** Notes of one kind. Without parts, the run has had none. `isEarlier`: they precede the commands of the scene. */
-  notes: { kind: NoteKind; parts: readonly (Part & Note)[]; isEarlier: boolean };
+  notes: {
+    kind: NoteKind;
+    parts: readonly (Part & Note)[] /** It includes the parts that another claim has told. */;
+    total: number;
+    isEarlier: boolean;
+  };
 
   /** `winner` has won `term` with `votes`. `other` has won that term too, or has committed the entry `index`, with `majority`. */
   'disjoint-majorities': {
@@ -76,4 +84,6 @@ export interface HistoryFacts {
   /** Another node had committed this later entry. */
   'read-outdated': { node: NodeId; hasLease: boolean; readIndex: Index; other: NodeId; index: Index };
   'logged-twice': { request: Request; isRetry: boolean };
+  /** Without the second execution, the key would have had the value `instead`. */
+  'executed-twice': { request: Request; isRetry: boolean; effect: { key: string; value: string; instead: string } | undefined };
 }

@@ -26,6 +26,11 @@ export interface LeaderFacts {
   stayed: { node: NodeId; rivals: readonly NodeId[]; wereCandidates: boolean };
   'not-elected': { nodes: readonly NodeId[] };
 
+  // What failed campaigns have done to a term.
+  rejoined: { nodes: readonly NodeId[]; leader: NodeId };
+  'kept-term': { nodes: readonly NodeId[] };
+  'raised-term': { node: NodeId };
+
   // No leader. `term` is 0 if there has never been one.
   'no-leader-after': { failures: number };
   'failed-elections': { count: number };
@@ -36,9 +41,10 @@ export interface LeaderFacts {
   'timed-out': { follower: NodeId; leader: NodeId; cause: SilenceCause; isLatest: boolean };
   'heard-nothing': { follower: NodeId; leader: NodeId; isLatest: boolean };
   'leader-stopped': { leader: NodeId; isDiskFull: boolean; isLatest: boolean };
-  'learned-term': { node: NodeId; sender: NodeId; term: Term };
+  /** `isTold`: the headline has said that the node stepped down. */
+  'learned-term': { node: NodeId; sender: NodeId; term: Term; isTold?: boolean };
   'handed-over': { node: NodeId; to: NodeId };
-  'lost-quorum': { node: NodeId };
+  'lost-quorum': { node: NodeId; isTold?: boolean };
   'left-voters': { node: NodeId };
 
   // How its successor won.

@@ -4,7 +4,13 @@ import type { Half } from '#sim';
 import type { Refusal, RequestFate, RequestKind } from '../../summary/facts.ts';
 
 /** `frame` is the step of the request's command, which identifies it. */
-export type Request = Pick<RequestFate, 'frame' | 'kind'>;
+export interface Request extends Pick<RequestFate, 'frame' | 'kind'> {
+  /** Present if the range has other requests of the same name. */
+  readonly which?: Which;
+}
+
+/** `node` is present if it suffices. Otherwise the request is at `position`, from 1, among `count` namesakes. */
+export type Which = { readonly node: NodeId } | { readonly position: number; readonly count: number };
 
 /** `doomed`: it is not committed, and never can be. `unconfirmed`: it is committed, but its client got no response. `awaited`: that client still waits. */
 export type Verdict =
@@ -50,13 +56,18 @@ export interface RequestFacts {
   'too-few-copies': { request: Request; copies: readonly Half[] };
   holders: { request: Request; nodes: readonly NodeId[] };
   'in-no-log': { request: Request; node: NodeId };
+  /** A null stands for an absent key. */
+  'compared-value': { request: Request; key: string; expected: string | null; value: string | null };
+  'still-saving': { request: Request; nodes: readonly NodeId[] };
   unacknowledged: { node: NodeId };
   'leader-lacks': { request: Request; node: NodeId };
   'forwarding-lost': { request: Request; node: NodeId; leader: NodeId; wasDown: boolean };
-  superseded: { request: Request };
+  'forwarding-queued': { request: Request; node: NodeId; leader: NodeId };
+  /** `isFirst`: the other writes of the headline follow it. Without `isAtIndex`, the conflict is at an earlier index. */
+  superseded: { request: Request; isFirst: boolean; isAtIndex: boolean };
   replaced: { request: Request; entry: Entry };
-  unsaved: { request: Request; node: NodeId };
-  'safely-discarded': { request: Request };
+  unsaved: { request: Request; nodes: readonly NodeId[] };
+  'safely-discarded': { requests: readonly Request[] };
   /** `naming` says how the sentence refers to its requests: as the only one, by their kind, or by their names. */
   'refused-because': { requests: readonly Request[]; cause: RefusalCause; naming: 'only' | RequestKind['type'] | 'names' };
 

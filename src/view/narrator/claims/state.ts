@@ -24,7 +24,7 @@ export type Statement =
 /** Raft's rules, which need no evidence from a run. */
 export type Rule =
   | ('one-vote' | 'better-log' | 'needs-timeout' | 'awaits-timeout' | 'stale-until' | 'own-term-only' | 'joint-stays')
-  | ('sends-entries' | 'sends-snapshot' | 'commit-beyond-log' | 'joins-by-change' | 'replays-log');
+  | ('sends-snapshot' | 'commit-beyond-log' | 'joins-by-change' | 'replays-log');
 
 /** `write` is the entry, if it can be named by its write. */
 export interface NamedEntry {

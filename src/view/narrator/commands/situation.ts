@@ -80,8 +80,8 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
   const ids = [...new Set(group.flatMap((each) => ('node' in each.command ? each.command.node : [])))].sort((a, b) => a - b);
   const isLeader = ids.length === 1 && nodeOf(before.nodes, ids[0] ?? 0)?.state === 'StateLeader';
   const ordinary = (): string => commandText(contextOf(after, before, text, run.setup()), command);
-  // A command without effect, such as the crash of a node that is down, must not be told as if it had one.
-  if (after.event.type === 'command' && after.event.note !== undefined && group.length === 1) {
+  // A command without effect, such as the crash of a node that is down, must not be told as if it had one. A request has its own result.
+  if (after.event.type === 'command' && after.event.note !== undefined && group.length === 1 && !isRequestToAbsentNode(command, before)) {
     return text.screen.sentences([ordinary(), text.events.note[after.event.note]]);
   }
   switch (command.type) {
@@ -106,4 +106,9 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
     default:
       return ordinary();
   }
+}
+
+function isRequestToAbsentNode(command: Command, { nodes }: Frame): boolean {
+  const node = command.type === 'request' ? nodeOf(nodes, command.node) : undefined;
+  return node !== undefined && node.health === 'down';
 }

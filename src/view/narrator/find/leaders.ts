@@ -4,6 +4,7 @@ import { newcomersOf } from '../../step/configurations/newcomers.ts';
 import type { Leadership, LeadershipEnd } from '../../summary/facts.ts';
 import { type Candidate, type Claim, found } from '../claims/claim.ts';
 import type { Instance } from '../claims/instances.ts';
+import { lostVoters, regainedVoters } from './margin.ts';
 import { currentLeadership, hasRunningLeader, latestCommand, MANY, type Range, winsAfter } from './range.ts';
 import { steadyCount } from './requests.ts';
 import { isServingState } from './state.ts';
@@ -103,7 +104,11 @@ export function stayingLeader(range: Range): readonly Claim[] {
   const rivals = summary.commands.length === 0 ? [] : lost.map((each) => each.node);
   const wereCandidates = lost.every(({ terms }) => terms.length > 0);
   const writes = summary.steady?.acknowledged ? steadyCount(summary.steady, frame) : undefined;
+  const absences = rivals.length === 0 ? lostVoters(range) : [];
+  const regained = rivals.length === 0 ? regainedVoters(range) : [];
   return found(
+    absences.length > 0 && { type: 'keeps-majority', leader: node, absences, role: 'leader', covers },
+    regained.length > 0 && { type: 'regained', leader: node, nodes: regained, role: 'leader', covers },
     leader,
     newcomers.length > 0 && { type: 'not-members', nodes: newcomers, role: 'newcomers' },
     writes && { type: 'leader-with-writes', leader, writes, role: 'leader-with-writes', covers },

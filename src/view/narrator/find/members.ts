@@ -1,7 +1,7 @@
 /** Finds what membership changes have brought about: the resulting voters, and the nodes that have not understood their removal. */
 import type { NodeId } from '#raft';
-import { decides, halvesOf, isRunning, leaderOf, Reach } from '#sim';
-import { configurationOf } from '../../network/reach.ts';
+import { decides, halvesOf, hasMajority, isRunning, leaderOf, Reach } from '#sim';
+import { configurationOf, isVoter } from '../../network/reach.ts';
 import { unawareOfRemoval } from '../../step/configurations/marks.ts';
 import { historyAt, type NarratedRun } from '../../step/run.ts';
 import type { Reconfiguration } from '../../summary/configurations.ts';
@@ -9,7 +9,7 @@ import { candidaciesBetween, hasOutcomes, reconfigurationsBetween, summarize } f
 import { type Candidate, type Claim, found } from '../claims/claim.ts';
 import { type Instance, nodesOf, OUTAGE } from '../claims/instances.ts';
 import { coverOfNotes } from './notes.ts';
-import { isServing, type Range } from './range.ts';
+import { hasRunningLeader, isServing, isSound, type Range } from './range.ts';
 
 /** Sums up the membership changes that were committed in the range. */
 export function newConfiguration({ run, from, to }: Range): Candidate {
@@ -51,6 +51,26 @@ export function removedLeader({ state }: Range): Candidate {
   return state?.type === 'leader-removed'
     ? { type: 'removed-still-leads', node: state.leader.id, covers: OUTAGE, isPoint: true }
     : undefined;
+}
+
+/** Says that a node which the present leader has left out of its configuration hears nothing from it. */
+export function leftOut({ frame }: Range, node: NodeId): Candidate {
+  const leader = leaderOf(frame);
+  if (!isRunning(leader) || leader.id === node || leader.progress.some(({ id }) => id === node)) return undefined;
+  return { type: 'left-out', node, leader: leader.id };
+}
+
+/** Finds a cluster without a leader whose latest voters could elect one, if they knew that the change is committed. */
+export function outdatedVoters(range: Range): Candidate {
+  const { run, frame, to } = range;
+  const change = hasRunningLeader(range) ? undefined : reconfigurationsBetween(run, 0, to).at(-1);
+  if (change === undefined || !isSound(range) || run.setup().membership === 'paper') return undefined;
+  const running = frame.nodes.filter(isRunning);
+  const runs = (id: NodeId): boolean => running.some((node) => node.id === id);
+  const voters = running.filter(({ id }) => isVoter(change.after, id));
+  if (!hasMajority(change.after, runs) || voters.some(({ commit, conf }) => commit >= change.index || hasMajority(conf, runs)))
+    return undefined;
+  return { type: 'change-unknown', nodes: voters.map(({ id }) => id), covers: OUTAGE, isPoint: true };
 }
 
 function unawareAt({ run }: Pick<Range, 'run'>, step: number): readonly NodeId[] {
@@ -109,6 +129,7 @@ export function memberChanges(range: Range): readonly Claim[] {
   return found(
     repeatedChange(range),
     configuration,
+    outdatedVoters(range),
     membersWithoutMachine(range),
     isNew && blockedHalf(range),
     isNew && removedLeader(range),

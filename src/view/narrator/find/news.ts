@@ -4,12 +4,14 @@ import type { NarratedRun } from '../../step/run.ts';
 import type { Leadership, RequestFate, Summary } from '../../summary/facts.ts';
 import { hasSucceeded, hasTakenEffect, isDoomed, keepsCommits, type RequestStatus, statusOf } from '../../summary/request-status.ts';
 import { leadersUpTo, summarize } from '../../summary/summary.ts';
+import { isGrantedVote } from '../../text/claim-parts.ts';
+import { leaderlessOutcome } from '../range/election-states.ts';
 import { leaderOutcome, servingOutcome } from '../range/leader-states.ts';
 import type { Outcome, SettledState } from '../range/outcome.ts';
 import { commitTestAt } from '../range/settled.ts';
 import { type Vacancy, vacancyOf } from './causes/vacancy.ts';
 import { deposedLeaders } from './leaders.ts';
-import { currentLeadership, type Range, rangeOf } from './range.ts';
+import { currentLeadership, hasRunningLeader, isSound, type Range, rangeOf } from './range.ts';
 import { withoutRepeatedChanges } from './requests.ts';
 
 /** Requests that have fared alike. Only writes share a group. `doomed`: they are open, but can never be committed. */
@@ -53,7 +55,7 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
     withoutRepeatedChanges(summary).filter((fate) => isNews(fate, from)),
   );
   const survivor = winner !== undefined && groups.length === 0 ? survivorOf(run, summary, winner) : undefined;
-  const state = newsworthyState(run, outcome, winner);
+  const state = newsworthyState(run, outcome, winner) ?? lackOfMajority(range);
   return {
     ...range,
     state,
@@ -65,12 +67,23 @@ export function sceneScopeOf(run: NarratedRun, outcome: Outcome): SceneScope {
   };
 }
 
+/** That no majority can elect a leader holds at once, however soon the next command comes. */
+function lackOfMajority(range: Range): SettledState | undefined {
+  const { run, frame, scene } = range;
+  if (!scene?.isInterrupted || !isSound(range) || hasRunningLeader(range)) return undefined;
+  const state = leaderlessOutcome(frame, run.setup());
+  const awaitsVote = frame.flights.some(({ status, message }) => status === 'flying' && isGrantedVote(message));
+  return (state.type === 'majority-down' || state.type === 'majority-cut') && !awaitsVote ? state : undefined;
+}
+
 function newsworthyState(run: NarratedRun, { from, to, state }: Outcome, winner: Leadership | undefined): SettledState | undefined {
   const frame = run.frame(to);
   const setup = run.setup();
   const leader = leaderOf(frame);
   if (state === undefined || winner !== undefined || !isRunning(leader)) return state;
   const isSuccessor = state.type === 'stale-leader' && leader.term > state.leader.term;
+  // A stale leader is news again if the network has changed, and it stays although its heartbeats arrive.
+  if (isSuccessor && state.isIgnored && frame.links !== run.frame(from).links) return state;
   const own = isSuccessor ? leaderOutcome(frame, setup, [leader], commitTestAt(run, frame), leader.term) : state;
   const isLeftBehind = isSuccessor && own.type === 'extra-entry';
   const wasJoint = own.type === 'joint' && (nodeOf(run.frame(from).nodes, leader.id)?.conf.votersOutgoing.length ?? 0) > 0;

@@ -25,7 +25,13 @@ function instanceOf({ run }: Pick<Range, 'run'>, { subject, frame, node }: Note)
 }
 
 export function notesClaim(range: Pick<Range, 'run'>, kind: Note['kind'], notes: readonly Note[]): ClaimOf<'notes'> {
-  return { type: 'notes', kind, isEarlier: false, parts: notes.map((note) => ({ ...note, instance: instanceOf(range, note) })) };
+  return {
+    type: 'notes',
+    kind,
+    total: notes.length,
+    isEarlier: false,
+    parts: notes.map((note) => ({ ...note, instance: instanceOf(range, note) })),
+  };
 }
 
 /** Returns the notes of one kind that one sentence can tell. Of several such groups, it takes the largest. */

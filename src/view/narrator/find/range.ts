@@ -6,6 +6,7 @@ import type { Leadership, Summary } from '../../summary/facts.ts';
 import { keepsCommits } from '../../summary/request-status.ts';
 import { conditionsOf, summarize } from '../../summary/summary.ts';
 import type { Outcome } from '../range/outcome.ts';
+import { withNamesakesApart } from './namesakes.ts';
 
 /** From this many on, leaders and failed elections are counted. */
 export const MANY = 3;
@@ -24,7 +25,8 @@ export interface Range extends Outcome {
 
 export function rangeOf(run: NarratedRun, outcome: Outcome): Range {
   const frame = run.frame(outcome.to);
-  return { ...outcome, run, frame, summary: summarize(run, outcome.from, outcome.to), leaders: [leaderOf(frame)?.id ?? []].flat() };
+  const summary = withNamesakesApart(summarize(run, outcome.from, outcome.to));
+  return { ...outcome, run, frame, summary, leaders: [leaderOf(frame)?.id ?? []].flat() };
 }
 
 /** Returns the step of the latest command; the start of the range if that has none. */

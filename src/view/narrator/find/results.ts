@@ -15,6 +15,9 @@ const OF_FOLLOWERS: readonly Aspect[] = ['behind', 'past-lag', 'snapshot'];
 export function resultDifferences(accounts: Pair<Account>, isBranch: boolean): readonly Difference[] {
   const [first, second] = accounts;
   const hasViolation = accounts.some(({ violations }) => violations.length > 0);
+  // A write that was executed twice shows only in the values.
+  const keepsValues = accounts.every(({ violations }) => violations.every(({ property }) => property === 'exactly-once'));
+  const isUnreliable = (aspect: Aspect): boolean => hasViolation && OF_COMMITS.includes(aspect) && !(aspect === 'values' && keepsValues);
   const haveSameSteadyWrites = `${first.steady.intervals}` === `${second.steady.intervals}`;
   const haveSameWrites = first.requests.length === second.requests.length && haveSameSteadyWrites;
   const isGiven: Partial<Record<Aspect, boolean>> = {
@@ -42,7 +45,7 @@ export function resultDifferences(accounts: Pair<Account>, isBranch: boolean): r
     (a, b) => isOwnEffect(a) - isOwnEffect(b),
   );
   return ranked.flatMap(({ aspect, nodes }) => {
-    if ((!isBranch && isGiven[aspect]) || (hasViolation && OF_COMMITS.includes(aspect))) return [];
+    if ((!isBranch && isGiven[aspect]) || isUnreliable(aspect)) return [];
     const results = nodes.filter((id) => isResult(aspect, id));
     return nodes.length === 0 || results.length > 0 ? { aspect, nodes: results } : [];
   });

@@ -51,7 +51,7 @@ test.each([
 test.each([
   ['crashed', [crash(3)], /^A majority voted/],
   ['paused', [pause(3)], /^Node 3 is paused/],
-  ['isolated', [partition([3], [1, 2, 4, 5])], /^Node 3 is cut off from a majority/],
+  ['isolated', [partition([3], [1, 2, 4, 5])], /^Behind the partition, node 3 still acts/],
   ['challenged by the user', [[cutTo(1), campaign(1)]], /^Node 3 stepped down when/],
   ['deposed by a node that timed out in an earlier scene', [partition([1], [2, 3, 4, 5]), heal], /^Node 3 stepped down when/],
 ])('a leader that is %s gets no sentence about a timeout', (_, moves, reason) => {
@@ -92,7 +92,7 @@ test('a step-down that the next command interrupts begins with the timeout', () 
   const [result] = resultsOf(demonstrate({ voters: 3 }, [slowDisk(400_000, 1, 2), cutTo(1), 750_000, heal]));
   expect(result).toMatchObject({
     headline: 'Node 3 has stepped down.',
-    reason: expect.stringMatching(/^Node 1 timed out: its link from node 3 was cut\. Node 3 stepped down when/),
+    reason: expect.stringMatching(/^Node 1 timed out: its link from node 3 was cut\. Node 3 learned of term 2/),
   });
 });
 

@@ -71,7 +71,7 @@ test.each([
   ['stalled-majority', /^Node 1 leads, but cannot replicate to a majority\. .* node 3 waits for a snapshot that cannot arrive\.$/],
   ['stale-leader-leads', /^No node was elected after term 2\./],
   ['stale-vote', /^Node 1 has not won term 2\. It has the votes of 1 of 3 voters; a majority is 2\./],
-  ['stopped-voter', /^No leader: too few nodes are running\. [^N]*No election can succeed\. Node 2 stopped when an fsync failed\.$/],
+  ['stopped-voter', /^No leader: too few nodes are running\. [^N]*Node 2 stopped when an fsync failed\.$/],
   ['cannot-reach', /Nodes 1 and 2 have more up-to-date logs\.$/],
   [
     'leader-in-between',

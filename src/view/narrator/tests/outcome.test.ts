@@ -203,7 +203,7 @@ test('a returning follower deposes the leader only without PreVote and CheckQuor
         .give({ type: 'heal-all' }),
     )[0];
   expect(headlineOf(false)).toMatch(/has taken over|won it back/);
-  expect(headlineOf(true)).toBe('Node 5 tried to start an election, but node 1 stayed the leader.');
+  expect(headlineOf(true)).toBe('Node 5 sought pre-votes, but node 1 stayed the leader.');
 });
 
 test('many requests are counted', () => {

@@ -17,10 +17,10 @@ test.each([
   ['a dropped reply', () => demonstrate({}, [write(7), 15_000, drop('MsgAppResp', 3)]), /[Aa]cknowledgements? from nodes? .* dropped/],
   ['a dropped heartbeat', () => demonstrate({}, drop('MsgHeartbeat', 1)), 'only if it hears nothing from the leader'],
   ['a split vote', DEMONSTRATIONS['split-vote'], 'Nodes 2 and 5 split the vote in term 2'],
-  ['a crashed follower', () => demonstrate({}, crash(1), write(7)), 'had a majority without node 1, which was down'],
-  ['a second crashed follower', () => demonstrate({}, crash(1), write(7), crash(2)), 'Nodes 1 and 2 are down.'],
+  ['a crashed follower', () => demonstrate({}, crash(1), write(7)), 'did not need node 1, which was down'],
+  ['a second crashed follower', () => demonstrate({}, crash(1), write(7), crash(2)), 'from 3 of 5 voters'],
   ['a partition around followers', () => demonstrate({}, partition([1, 2, 3], [4, 5])), 'Nodes 4 and 5 are cut off from node 3.'],
-  ['a partition around the leader', () => demonstrate({}, partition([3, 4], [1, 2, 5])), 'Node 3 is cut off from a majority'],
+  ['a partition around the leader', () => demonstrate({}, partition([3, 4], [1, 2, 5])), 'Behind the partition, node 3'],
   ['a power failure', DEMONSTRATIONS['power-failure'], 'Every node crashed, but a majority had x=7 on disk.'],
 ])('after %s, the reason names what the fault did', (_, makeRun, words) => {
   expect(resultsOf(makeRun()).at(-1).reason).toMatch(words);

@@ -63,6 +63,7 @@ const each = (name, values) => values.map((value) => ({ [name]: value }));
 const both = (name) => each(name, [false, true]);
 const LAGS = [
   [PART],
+  [{ ...PART, cause: { type: 'window', size: 1 } }],
   ...['slow-link', 'lossy-link', 'slow-disk'].map((type) => [PART, { ...PART, node: 3 }].map((part) => ({ ...part, cause: { type } }))),
 ];
 
@@ -109,7 +110,7 @@ function notesOf(kind) {
   const some = (NOTES[kind] ?? [{ subject: FACT }]).flatMap((note) =>
     (OF_ONE_NODE.includes(kind) ? [[2]] : [[2], [2, 3]]).map((nodes) => nodes.map((node) => ({ ...note, node }))),
   );
-  return [[], ...some].map((parts) => ({ kind, parts }));
+  return [[], ...some].map((parts) => ({ kind, parts, total: parts.length }));
 }
 
 const VARIANTS = {
@@ -145,6 +146,7 @@ const VARIANTS = {
   'voted-for-both': [{ winners: [2, 3] }],
   'voted-despite-entry': both('isOlderTerm'),
   'read-outdated': both('hasLease').map((facts) => ({ ...facts, other: 2, readIndex: 2 })),
+  'executed-twice': [{ isRetry: true, effect: { key: 'x', value: 'aa', instead: 'a' } }, {}],
   'logged-twice': both('isRetry'),
   verdict: [
     ...each('verdict', ['committed', 'awaited', 'unconfirmed', 'uncommitted', 'doomed', 'discarded', 'refused', 'unsent', 'mismatch']),
@@ -152,10 +154,18 @@ const VARIANTS = {
     ...['transferred', 'transferring', 'transfer-failed'].map((verdict) => ({ verdict, requests: [TRANSFER] })),
     ...[[WRITE, REMOVAL], Array(3).fill(WRITE)].map((requests) => ({ verdict: 'committed', requests })),
   ],
-  'read-returned': [{ request: READ }, { request: READ, value: null, isStale: true }],
+  'read-returned': [
+    { request: READ },
+    ...[{ node: 2 }, { position: 2, count: 2 }, { position: 4, count: 5 }].map((which) => ({ request: { ...READ, which } })),
+    { request: READ, value: null, isStale: true },
+  ],
   'write-lost': both('isAcknowledged'),
   'committed-by': [...each('majority', [[], [1, 3]]), { isJoint: true }],
   'copies-resent': [{ wereDropped: true }, { entry: undefined, nodes: [2] }],
+  superseded: [...both('isFirst').map((facts) => ({ ...facts, isAtIndex: true })), { isAtIndex: false }],
+  unsaved: each('nodes', [[1], [1, 2, 3]]),
+  'safely-discarded': each('requests', [[WRITE], [WRITE, REMOVAL]]),
+  'compared-value': [{ expected: null }, { expected: '0', value: null }],
   'forwarding-lost': both('wasDown'),
   replaced: each('entry', [ENTRY, { ...ENTRY, data: undefined }]),
   'refused-because': ['only', 'write', 'names'].map((naming) => ({ naming, cause: { node: 2, reason: 'no-leader' } })),
@@ -168,6 +178,9 @@ const VARIANTS = {
   stayed: both('wereCandidates'),
   'late-votes': each('slowness', [undefined, 'latency', 'disks']),
   'timed-out': each('cause', ['cut', 'dropped', 'lost', 'held', 'late', 'behind-snapshot', 'slow-disk', 'clock-skew']),
+  'learned-term': both('isTold'),
+  'lost-quorum': both('isTold'),
+  'writes-go-on': [{ absences: [] }, {}],
   'heard-nothing': both('isLatest'),
   'leader-stopped': both('isDiskFull'),
   'requests-dropped': [{ areAll: true }, { isPreVote: true }],
@@ -194,7 +207,7 @@ const VARIANTS = {
     ...['write-commits', 'write-replaces', 'write-confirms', 'between-leaders', 'majority-gone'],
   ]),
   rule: each('rule', [
-    ...['one-vote', 'better-log', 'needs-timeout', 'awaits-timeout', 'stale-until', 'own-term-only', 'joint-stays', 'sends-entries'],
+    ...['one-vote', 'better-log', 'needs-timeout', 'awaits-timeout', 'stale-until', 'own-term-only', 'joint-stays'],
     ...['sends-snapshot', 'commit-beyond-log', 'joins-by-change', 'replays-log'],
   ]),
   'no-winner': both('isSplit'),

@@ -29,7 +29,8 @@ export class Words implements Ruler {
     this.#text = text;
     this.own = text.narrator ?? NARRATOR_EN;
     this.#names = {
-      request: (request) => this.#requestName(request),
+      request: ({ kind, which }) =>
+        which === undefined ? this.#requestName({ kind }) : this.own.which(this.#requestName({ kind }), which),
       op: (op) => this.#requestName({ kind: { type: 'write', op } }),
       write: (entry) => writeIn(entry, text),
       message: text.messageName,
@@ -64,7 +65,9 @@ export class Words implements Ruler {
   }
 
   label(subject: Request | keyof NarratorText['label']): string {
-    return typeof subject === 'string' ? this.own.label[subject] : requestLabel(subject, this.#text);
+    if (typeof subject === 'string') return this.own.label[subject];
+    const label = requestLabel(subject, this.#text);
+    return subject.which === undefined ? label : this.own.whichLabel(label, subject.which);
   }
 
   #sentences(claims: readonly Claim[]): string {
@@ -88,6 +91,7 @@ export class Words implements Ruler {
     if (kind.type === 'transfer') return name.transfer(kind.to);
     if (kind.type === 'change') return kind.roleChange ? name[kind.roleChange.type](kind.roleChange.node) : name.change(kind.changes);
     const { op } = kind;
+    if (op.type === 'get' && op.local) return name.localGet(onOneLine(op.key));
     if (op.type === 'get' || op.type === 'delete') return name[op.type](onOneLine(op.key));
     return writeName(this.#text, op);
   }

@@ -1,6 +1,7 @@
 /** The commands that divide a diagram. */
 import type { MessageType } from '#raft';
 import type { Command, CommandType, Frame, FrameNumber } from '#sim';
+import { changedSettings } from '../../network/link-change.ts';
 import { commandLabel, linkName } from '../../step/command-label.ts';
 import { faultsAt } from '../../summary/summary.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
@@ -22,7 +23,8 @@ export function dividerAt(context: Context, frame: Frame): Divider | undefined {
   const { run, text } = context;
   const previous = run.frame(number - 1);
   const groups = groupsAt(context, number);
-  const name = shortName(command, text) ?? commandLabel(text, command, frame, previous, run.setup());
+  const changed = command.type === 'link' ? changedSettings(command, previous, run.setup()) : command;
+  const name = shortName(changed, text) ?? commandLabel(text, command, frame, previous, run.setup());
   if (groups.length === 0 || groups.join('|') === groupsAt(context, number - 1).join('|'))
     return { type: 'divider', ...atStep(frame), wordings: [name], groups };
   const sides = (gap: string, bar: string): string => groups.map((group) => idRanges(group, 4).join(gap)).join(bar);

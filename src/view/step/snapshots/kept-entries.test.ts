@@ -43,7 +43,7 @@ test.each([
 
 test('a snapshot that covers no missing entry is not mentioned at the catch-up', () => {
   const run = demonstrate({}, write(7), snapshot(3), crash(1), write(8), restart(1));
-  expect(reasonsOf(run)[1]).toBe('A leader sends each follower the entries that it lacks.');
+  expect(reasonsOf(run)[1]).toBeUndefined();
 });
 
 test('a log that keeps nothing says only how far it is compacted', () => {
@@ -53,10 +53,7 @@ test('a log that keeps nothing says only how far it is compacted', () => {
 test('while compaction pauses, the log keeps more than the cluster’s number, which is therefore not named', () => {
   const firstSnapshot = [crash(1), writes(6), snapshot(3), restart(1)];
   const run = demonstrate({ compactionPause: 30_000 }, ...firstSnapshot, crash(1), writes(3), snapshot(3), restart(1));
-  expect(reasonsOf(run)).toEqual([
-    expect.stringMatching(/the log is compacted up to entry 2\.$/),
-    'A leader sends each follower the entries that it lacks.',
-  ]);
+  expect(reasonsOf(run)).toEqual([expect.stringMatching(/the log is compacted up to entry 2\.$/), undefined]);
 });
 
 test('a log that began at a restart keeps fewer entries than the cluster’s number', () => {

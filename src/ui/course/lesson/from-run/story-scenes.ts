@@ -1,5 +1,5 @@
 import { type Bookmark, NOTE_LENGTH } from '#scenario';
-import { consequenceText, type RowStory, type SceneText } from '#view/narrator';
+import { consequenceText, optionsAtWork, type RowStory, type SceneText } from '#view/narrator';
 import { commandSentences, type Premise, premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
 import { isPlainWrite, type NarratedRun } from '#view/step';
 import type { Catalogue } from '#view/text';
@@ -63,8 +63,10 @@ function consequenceScene(run: NarratedRun, story: RowStory, text: Catalogue): B
 function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, hasSetUp: boolean, text: Catalogue): Bookmark {
   const { result, points } = row;
   const untold = hasSetUp ? later : [...given, ...later];
-  // The result names the writes itself.
-  const areNamed = result !== undefined && untold.every(({ command }) => command.type === 'request' && isPlainWrite(command.op));
+  // The result names the writes and the snapshots itself.
+  const areNamed =
+    result !== undefined &&
+    untold.every(({ command }) => command.type === 'snapshot' || (command.type === 'request' && isPlainWrite(command.op)));
   const told = areNamed ? [] : commandSentences(run, untold, text);
   const commands =
     hasSetUp && result !== undefined ? told.map((sentence, at) => (at === 0 ? text.situation.later(sentence) : sentence)) : told;
@@ -73,7 +75,7 @@ function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, ha
   const fallback = !hasSetUp && fitsHeading(told[0] ?? '') ? [] : [text.situation[result ? 'result' : 'situation']];
   const [name = '', ...rest] = heading ? [heading[0], ...commands, ...heading.slice(1)] : [...fallback, ...commands, result?.headline];
   const parts = [...rest, result?.reason, result?.furtherNews].filter((part) => part !== undefined);
-  const note = parts.length === 0 && untold.length === 0 ? stateSentences(run, end, text) : parts;
+  const note = result === undefined && parts.length === 0 && untold.length === 0 ? stateSentences(run, end, text) : parts;
   return { frame: end, ...withinLimits({ name, note: text.screen.sentences(note) }), ...(points.length > 0 && { points }) };
 }
 
@@ -90,7 +92,7 @@ export function storyScenes(run: NarratedRun, all: readonly RowStory[], title: s
   const { question, start, situation } = text.situation;
   const openingOf = (at: number): Opening => ({
     title: (opens(at) && title) || '',
-    options: opens(at) ? optionSentences([run.setup()], text) : [],
+    options: opens(at) ? optionSentences([{ ...run.setup(), ...optionsAtWork(run, stories.at(-1)?.end ?? 0) }], text) : [],
     question,
     fallback: at === 0 ? start : situation,
   });

@@ -18,6 +18,7 @@ export function choicesOf(reason: Reason): Choices {
   return reason !== undefined && 'length' in reason ? reason : [found(reason)];
 }
 
+/** It explains nothing, so it is the last choice, for a step at which no reason is known. */
 export function interruption({ scene }: Range): Candidate {
   return scene?.isInterrupted ? statement('interrupted') : undefined;
 }

@@ -10,13 +10,17 @@ import type { Loss } from '../../../summary/losses.ts';
 import { leadersUpTo, lossesBetween } from '../../../summary/summary.ts';
 import { type Candidate, type Claim, found } from '../../claims/claim.ts';
 import { acknowledgersOf } from '../../range/leader-states.ts';
+import { hasNewMargin } from '../margin.ts';
 import type { SceneScope } from '../news.ts';
+import { keptTerm } from '../pre-votes.ts';
 import { isSound } from '../range.ts';
 import { rule } from '../state.ts';
+import { isSlowFault } from '../time.ts';
 import { absencesOf, absentVoters, isMajorityBeyondCuts } from './absent-voters.ts';
 import { interruption, type Reason, twoSentences } from './choices.ts';
 import { fallClaim, fallIn } from './falls.ts';
 import { resentCopies } from './lost-messages.ts';
+import { paceReason } from './pace.ts';
 import { stalledFollower } from './stalled.ts';
 
 export function stepDownReason(scope: SceneScope, leadership: Leadership): Reason {
@@ -46,31 +50,30 @@ export function stepDown({ run, to }: SceneScope, { node, end }: Leadership): Ca
   }
 }
 
-/** The reason for a leader that has stayed. */
-export function leaderReason(scope: SceneScope, rivals: readonly NodeId[]): Reason {
+/** The reason for a leader that has stayed. `namesAbsent`: the headline has named the voters that it lacks. */
+export function leaderReason(scope: SceneScope, rivals: readonly NodeId[], namesAbsent: boolean): Reason {
   const leader = leaderOf(scope.frame);
   if (!isRunning(leader)) return interruption(scope);
-  return (
-    interruption(scope) ??
-    deniedRival(scope, rivals) ??
-    ignoredRival(scope, leader, rivals) ??
-    harmlessDrop(scope, leader) ??
-    countOfVoters(scope, leader)
-  );
+  const refusal = deniedRival(scope, rivals) ?? ignoredRival(scope, leader, rivals);
+  if (refusal !== undefined) return refusal;
+  const margin = harmlessDrop(scope, leader) ?? marginReason(scope, leader, namesAbsent);
+  const kept = keptTerm(scope, rivals);
+  return kept === undefined ? margin : twoSentences(kept, [absentVoters(scope, leader)]);
 }
 
-/** Steady writes need no explanation unless a voter is absent. */
-export function steadyWritesReason(scope: SceneScope): Reason {
-  const leader = leaderOf(scope.frame);
-  if (!isRunning(leader)) return interruption(scope);
-  return interruption(scope) ?? harmlessDrop(scope, leader) ?? (absentVoters(scope, leader) && countOfVoters(scope, leader));
+/** The count of voters is news only if it has changed in the scene. */
+export function marginReason(scope: SceneScope, leader: NodeView, namesAbsent: boolean = false): Reason {
+  if (hasNewMargin(scope, leader)) return countOfVoters(scope, leader, namesAbsent);
+  // Under steady writes a stall comes and goes, and a follower that falls behind has a sentence of its own.
+  const stall = scope.summary.steady === undefined ? stalledFollower(scope) : undefined;
+  return stall ?? (scope.summary.faults.some((fault) => isSlowFault(fault) && fault.frame > scope.from) ? paceReason(scope) : undefined);
 }
 
 /** Counts the voters that can acknowledge the leader's entries, and names the others. */
-export function countOfVoters(scope: SceneScope, leader: NodeView): Reason {
+export function countOfVoters(scope: SceneScope, leader: NodeView, namesAbsent: boolean = false): Reason {
   const { run, frame, state } = scope;
   const count: Claim = { type: 'acknowledgers', leader: leader.id, reached: acknowledgersOf(frame, run.setup(), leader) };
-  const absent = absentVoters(scope, leader);
+  const absent = namesAbsent ? undefined : absentVoters(scope, leader);
   const absentIds = absencesOf(frame, run.setup(), leader).flatMap(({ nodes }) => nodes);
   // The count includes a stalled follower whose links work, so the two sentences would contradict each other.
   const counted = state?.type === 'leader-alone' ? undefined : stalledFollower(scope, (id) => !absentIds.includes(id));
@@ -115,10 +118,12 @@ function ignoredRival({ run, from, to }: SceneScope, leader: NodeView, [node, an
   return undefined;
 }
 
-/** Explains why messages of the leader that the user has dropped started no election. */
+/** Explains why messages of the leader that the user has dropped, or that a newly lossy link has lost, started no election. */
 function harmlessDrop(scope: SceneScope, leader: NodeView): Reason {
   const { run, from, to, summary } = scope;
-  const dropped = lossesBetween(run, from, to).filter(({ flight }) => flight.lostBy === 'dropped' && flight.message.from === leader.id);
+  const isLossy = summary.faults.some(({ type, frame }) => type === 'loss' && frame > from);
+  const isOfUser = ({ flight: { lostBy } }: Loss): boolean => lostBy === 'dropped' || (isLossy && lostBy === 'chance');
+  const dropped = lossesBetween(run, from, to).filter((loss) => isOfUser(loss) && loss.flight.message.from === leader.id);
   if (dropped.length === 0 || summary.campaigns.length > 0 || !isSound(scope)) return undefined;
   return twoSentences(rule('awaits-timeout'), [resentWrite(scope, leader, dropped)]);
 }

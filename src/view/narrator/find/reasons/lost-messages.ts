@@ -61,7 +61,10 @@ export function lostForwarding(scope: SceneScope, fate: RequestFate): Candidate 
   const receiver = forward.message.to;
   const wasDown = nodeOf(run.frame(fate.frame).nodes, receiver)?.health === 'down';
   const wasLost = lossesBetween(run, fate.frame - 1, to).some(({ flight }) => flight.id === forward.id);
-  return wasDown || wasLost ? { type: 'forwarding-lost', request: fate, node: fate.node, leader: receiver, wasDown } : undefined;
+  const route = { request: fate, node: fate.node, leader: receiver };
+  if (wasDown || wasLost) return { type: 'forwarding-lost', ...route, wasDown };
+  const isQueued = scope.frame.flights.some(({ id, status }) => id === forward.id && status === 'waiting');
+  return isQueued && nodeOf(scope.frame.nodes, receiver)?.paused ? { type: 'forwarding-queued', ...route } : undefined;
 }
 
 /** Returns the message that brought the entry to the receiver of a lost copy, after that copy was lost. */

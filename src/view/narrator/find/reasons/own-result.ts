@@ -7,7 +7,7 @@ import { stalledFollower } from './stalled.ts';
 
 export function ownResultReason(scope: SceneScope, result: Claim): Reason {
   if (result.type === 'repairs') return { type: 'rule-at-work', rule: 'consistency' };
-  if (result.type === 'catch-up') return rule(result.way === 'snapshot' ? 'sends-snapshot' : 'sends-entries');
+  if (result.type === 'catch-up') return result.way === 'snapshot' ? rule('sends-snapshot') : undefined;
   if (result.type === 'step' && result.part === 'so') return undefined;
   const step = result.about?.step ?? 0;
   const parts = result.type === 'step' ? (['effect', 'because', 'so'] as const) : (['so'] as const);

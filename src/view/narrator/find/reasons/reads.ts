@@ -1,6 +1,6 @@
 /** The reasons of scenes whose subject is a read. */
 import type { NodeId } from '#raft';
-import { type Frame, isRunning, type NodeView, Reach, waitsForSnapshot } from '#sim';
+import { type Frame, isRunning, type NodeView, nodeOf, Reach, waitsForSnapshot } from '#sim';
 import { onOneLine } from '../../../log/cell-text.ts';
 import { configurationOf, isVoter } from '../../../network/reach.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
@@ -11,7 +11,7 @@ import { isSound } from '../range.ts';
 import { historyOf, served } from '../request-history.ts';
 import { absentVoters } from './absent-voters.ts';
 import { interruption, type Reason, twoSentences } from './choices.ts';
-import { replacedLeader } from './leaders.ts';
+import { replacedLeader, staleLeader, stepDown } from './leaders.ts';
 import { lostForwarding } from './lost-messages.ts';
 import { lateVotes } from './no-leader.ts';
 import { howCommitted } from './writes.ts';
@@ -33,10 +33,19 @@ export function unservedReadReason(scope: SceneScope, fate: RequestFate): Reason
   const leader = leaderWithoutConfirmation(scope, fate);
   const wait = leader === undefined ? historyOf(scope, fate).at(-1) : undefined;
   if (wait !== undefined) return twoSentences(wait, [wait.type === 'read-waited' ? outsider(scope, wait.node) : undefined]);
-  if (leader === undefined) return lateVotes(scope) ?? interruption(scope);
+  if (leader === undefined) return unconfirmedRead(scope, fate) ?? lateVotes(scope) ?? interruption(scope);
   const waits = isSound(scope) ? READ_WAITS : undefined;
   const others = scope.frame.nodes.filter((node) => !isRunning(node) || !waitsForSnapshot(scope.frame, leader, node));
-  return twoSentences(waits, [absentVoters(scope, leader, others), replacedLeader(scope, leader)]);
+  return twoSentences(waits, [staleLeader(scope, leader), absentVoters(scope, leader, others), replacedLeader(scope, leader)]);
+}
+
+/** Explains a read that last waited for the confirmation of a leader which has lost its place. */
+function unconfirmedRead(scope: SceneScope, { waits }: RequestFate): Reason {
+  const wait = waits.at(-1);
+  if (wait?.waitsFor !== 'majority' || !isSound(scope)) return undefined;
+  const leadership = scope.summary.leaders.findLast(({ node, frame }) => node === wait.node && frame <= wait.frame);
+  const fall = leadership?.end ? stepDown(scope, leadership) : replacedLeader(scope, nodeOf(scope.frame.nodes, wait.node));
+  return fall && twoSentences(READ_WAITS, [fall]);
 }
 
 function neverWritten({ run }: SceneScope, { kind, answered, frame: asked }: RequestFate): Candidate {

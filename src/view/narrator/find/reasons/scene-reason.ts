@@ -13,25 +13,28 @@ import type { Claim } from '../../claims/claim.ts';
 import type { Role } from '../../claims/roles.ts';
 import { isStaged, repairs } from '../followers.ts';
 import { churnIn, impasseIn, reasonOfImpasse, threatToLeader } from '../liveness.ts';
+import { outdatedVoters } from '../members.ts';
 import type { RequestGroup, SceneScope } from '../news.ts';
+import { keptTerm } from '../pre-votes.ts';
 import { isSound, MANY } from '../range.ts';
 import { rule } from '../state.ts';
 import { choicesOf, type Reason } from './choices.ts';
-import { countOfVoters, leaderReason, steadyWritesReason, stepDownReason } from './leaders.ts';
+import { countOfVoters, leaderReason, marginReason, stepDownReason } from './leaders.ts';
 import { noLeaderReason } from './no-leader.ts';
 import { ownResultReason } from './own-result.ts';
 import { paceReason } from './pace.ts';
 import { servedReadReason, unservedReadReason } from './reads.ts';
+import { withoutRepeats } from './repeats.ts';
 import { stalledFollower } from './stalled.ts';
 import { catchUpReason, stateReason } from './states.ts';
 import { manyLeadersReason, takeoverReason } from './takeover.ts';
-import { committedReason, discardedReason, doomedReason, refusedReason, waitingReason } from './writes.ts';
+import { committedReason, comparedValue, discardedReason, doomedReason, refusedReason, waitingReason } from './writes.ts';
 
 /** `subject` is the clause of the headline that needs the reason, and `state` says what holds now. */
 export function explainScene(scope: SceneScope, headline: readonly Claim[], subject: Claim, state: Claim): Explanation {
   const { groups, summary } = scope;
   if (subject.type === 'impasse') return { choices: [[reasonOfImpasse(subject)]] };
-  const reason = (): Explanation['choices'] => choicesOf(reasonFor(scope, headline, subject));
+  const reason = (): Explanation['choices'] => withoutRepeats(headline, choicesOf(reasonFor(scope, headline, subject)));
   const impasse = groups.length > 0 && isSound(scope) ? impasseIn(scope, subject.role === 'vacancy') : undefined;
   if (impasse !== undefined) {
     const both = [impasse, reasonOfImpasse(impasse)];
@@ -39,7 +42,7 @@ export function explainScene(scope: SceneScope, headline: readonly Claim[], subj
     const isCause = ['open', 'unanswered', 'refused'].includes(groupOf(scope, subject)?.status ?? 'open');
     return isCause ? { choices: [both, both.slice(1)] } : { choices: reason(), more: both };
   }
-  const isLeaderless = scope.state !== undefined && !('leader' in scope.state) && groups.length > 0;
+  const isLeaderless = scope.state !== undefined && !('leader' in scope.state) && groups.length > 0 && outdatedVoters(scope) === undefined;
   // Without a rejection, it is better to name the overwritten entries.
   const mayFollowRepairs = subject.role === 'takeover' || (subject.role === 'own-result' && subject.type !== 'repairs');
   const unrest = unrestReason(scope, subject);
@@ -62,9 +65,7 @@ function groupOf({ groups }: SceneScope, { role, about }: Claim): RequestGroup |
 function unrestReason(scope: SceneScope, { role }: Claim): Reason {
   if (!isSound(scope) || isOwn({ role }) || role === undefined) return undefined;
   if (scope.scene?.isInterrupted) return role === 'many-leaders' ? churnIn(scope) : undefined;
-  const isAboutLeaders = ['takeover', 'many-leaders', 'leader', 'stayed', 'leader-with-writes', 'leaderless', 'stuck', 'state'].includes(
-    role,
-  );
+  const isAboutLeaders = ['takeover', 'many-leaders', 'leader', 'stayed', 'leaderless', 'stuck', 'state'].includes(role);
   const churn = isAboutLeaders || role === 'step-down' || scope.summary.leaders.length > MANY ? churnIn(scope) : undefined;
   return churn ?? (isAboutLeaders ? threatToLeader(scope) : undefined);
 }
@@ -74,6 +75,7 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
   if (group !== undefined) return requestReason(scope, group);
   if (isOwn(subject)) return ownResultReason(scope, subject);
   if (subject.type === 'catch-up') return catchUpReason(scope, subject.way);
+  if (subject.type === 'rejoined') return keptTerm(scope, subject.nodes);
   if (subject.type === 'not-members') return rule('joins-by-change');
   switch (subject.role) {
     case 'takeover':
@@ -90,12 +92,12 @@ function reasonFor(scope: SceneScope, headline: readonly Claim[], subject: Claim
       return leaderReason(
         scope,
         headline.flatMap((claim) => (claim.type === 'stayed' ? claim.rivals : claim.type === 'not-elected' ? claim.nodes : [])),
+        subject.type === 'keeps-majority',
       );
     case 'pace':
       return paceReason(scope);
     case 'steady':
-      return steadyWritesReason(scope);
-    case 'leader-with-writes':
+      return leaderReason(scope, [], subject.type === 'writes-go-on' && subject.absences.length > 0);
     case 'leaderless':
     case 'stuck':
     case 'state':
@@ -112,13 +114,12 @@ function changeReason(scope: SceneScope, change: Claim): Reason {
   const leader = leaderOf(scope.frame);
   if (change.type === 'behind') return stalledFollower(scope, (id) => change.parts.some(({ node }) => node === id));
   if (change.type === 'recovered' && change.snapshot > 0) return rule('replays-log');
-  if ((change.type === 'recovered' || change.covers?.includes('service')) && isRunning(leader)) return countOfVoters(scope, leader);
+  if (change.type === 'recovered' && isRunning(leader)) return marginReason(scope, leader);
+  if (change.covers?.includes('service') && isRunning(leader)) return countOfVoters(scope, leader);
   const stop = change.type === 'notes' ? change.parts.map(({ subject }) => subject).find((fact) => fact.type === 'Stopped') : undefined;
   if (stop !== undefined && hasLostEntries(stop.failure)) return rule('commit-beyond-log');
   if (stop === undefined && !change.covers?.includes('outage')) return undefined;
-  const reason = unrestReason(scope, { ...change, role: 'leader' }) ?? leaderReason(scope, []);
-  // The headline has named the node that has stopped, so the count needs no list of the absent ones.
-  return stop === undefined ? reason : choicesOf(reason).slice(-1);
+  return unrestReason(scope, { ...change, role: 'leader' }) ?? leaderReason(scope, [], stop !== undefined);
 }
 
 function requestReason(scope: SceneScope, { status, requests, latest }: RequestGroup): Reason {
@@ -133,13 +134,14 @@ function requestReason(scope: SceneScope, { status, requests, latest }: RequestG
     case 'unanswered':
       return waitsLikeWrite ? waitingReason(scope, latest) : unservedReadReason(scope, latest);
     case 'doomed':
-      return doomedReason(scope, latest);
+      return doomedReason(scope, requests);
     case 'discarded':
-      return discardedReason(scope, latest);
+      return discardedReason(scope, requests);
     case 'refused':
       return refusedReason(scope, latest);
-    // The headline of a failed comparison says it all. The others come with a violation, which has its own text.
     case 'mismatch':
+      return comparedValue(scope, latest);
+    // These come with a violation, which has its own text.
     case 'lost':
     case 'missed':
       return undefined;

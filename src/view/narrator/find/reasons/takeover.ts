@@ -14,6 +14,7 @@ import { candidaciesBetween } from '../../../summary/summary.ts';
 import type { Candidate, Claim } from '../../claims/claim.ts';
 import { droppedRequestsOf } from '../causes/dropped-requests.ts';
 import { hasEveryNodeCrashedSince, predecessorOf, type SceneScope } from '../news.ts';
+import { raisedTerm } from '../pre-votes.ts';
 import { isSound } from '../range.ts';
 import { statement } from '../state.ts';
 import { type Reason, twoSentences } from './choices.ts';
@@ -28,6 +29,7 @@ interface Election {
   readonly usersFailure: Candidate;
   readonly powerFailure: Candidate;
   readonly stepDown: Candidate;
+  readonly raisedTerm: Candidate;
   readonly droppedRequests: Candidate;
   readonly earlierFailure: Candidate;
   /** Like `earlierFailure`, unless the winner was the only candidate then. */
@@ -74,7 +76,14 @@ export function manyLeadersReason(scope: SceneScope): Reason {
 function withoutFall(election: Election): readonly Claim[] {
   const { staleLeader, usersFailure, powerFailure, stepDown, droppedRequests, earlierFailure, survival, vote } = election;
   const first = staleLeader ?? usersFailure ?? powerFailure ?? stepDown ?? droppedRequests ?? earlierFailure ?? survival ?? vote;
-  const seconds = [election.ignored, droppedRequests, election.unknownCommit, survival, first === survival ? undefined : vote];
+  const seconds = [
+    election.ignored,
+    first === stepDown ? election.raisedTerm : undefined,
+    droppedRequests,
+    election.unknownCommit,
+    survival,
+    first === survival ? undefined : vote,
+  ];
   return [first, ...seconds.filter((second) => second !== undefined).filter((second) => second !== first)];
 }
 
@@ -96,6 +105,7 @@ function electionOf(scope: SceneScope, predecessor: Leadership | undefined, winn
     usersFailure: failureOfUsersElection(scope, winner, dropped),
     powerFailure: powerFailure(scope),
     stepDown: stepDownBeforeWin(scope, predecessor, winner),
+    raisedTerm: predecessor && raisedTerm(scope, predecessor),
     droppedRequests: dropped,
     earlierFailure,
     othersFailure: earlier.some(({ node }) => node !== winner.node) ? earlierFailure : undefined,

@@ -63,6 +63,10 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
   'change-repeated': ({ request, index }, names) =>
     `A late copy of ${names.request(request)} was committed too, as ${ref.entry(index)}. Nothing filters out a duplicated membership change`,
   unaware,
+  'change-unknown': ({ nodes }) =>
+    `${some(nodes)} never learned that the change was committed, so ${verb(nodes, 'it still needs', 'they still need')} a majority of the old voters, and too few of those are running`,
+  'left-out': ({ node, leader }) =>
+    `${ref.Node(node)} is not a member, so the leader, ${ref.node(leader)}, sends it no entries or heartbeats`,
   'no-machine': ({ nodes }) => `${some(nodes)} ${verb(nodes, 'is a member, but has', 'are members, but have')} never been started`,
   'removed-still-leads': ({ node }) =>
     `${ref.Node(node)} is no longer a member but still leads, and its heartbeats keep the others from electing a leader`,
@@ -92,7 +96,7 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
   },
   'read-forgotten': ({ node }) => `${ref.Node(node)} could not confirm that it still led, and forgot the read when it stepped down`,
   'read-was-earlier': ({ write, value }, names) =>
-    `the read that returned ${value ?? '“not found”'} began before ${names.request(write)}, so it may return the older value`,
+    `the read that returned ${value ?? '“not found”'} began before ${names.request(write)} was committed, so it may return the older value`,
   'late-handover': ({ node, to }) =>
     `${ref.Node(node)} had given the transfer up, but its late TimeoutNow still made ${ref.node(to)} start an election`,
   'slow-copy': ({ node, time }) => `the copy for ${ref.node(node)} took ${duration(time)}, because its link is slow`,
@@ -141,6 +145,8 @@ export const HISTORY_EN: Clauses<HistoryFacts> = {
     `${ref.Node(node)} had been counted for ${ref.entry(index)}, but did not have it when it voted for ${ref.node(winner)}`,
   'read-outdated': ({ node, hasLease, readIndex, other, index }) =>
     `${ref.Node(node)} answered ${hasLease ? 'under a lease' : `with its state as of ${ref.entry(readIndex)}`}, although ${ref.node(other)} had already committed ${ref.entry(index)}`,
+  'executed-twice': ({ request, isRetry, effect }, names) =>
+    `${names.request(request)} was ${isRetry ? 'retried by its client' : 'duplicated by the network'} and executed twice${effect ? `, so ${effect.key} became ${effect.value} instead of ${effect.instead}` : ''}`,
   'logged-twice': ({ request, isRetry }, names) =>
     `${names.request(request)} is in the log twice, because ${isRetry ? 'its client retried' : 'the network duplicated its proposal'}`,
 };

@@ -55,8 +55,13 @@ export const LEADERS_EN: Clauses<LeaderFacts> = {
   'led-throughout': ({ node }) => `${ref.Node(node)} led throughout`,
   leads: ({ node }) => `${ref.Node(node)} leads`,
   stayed: ({ node, rivals, wereCandidates }) =>
-    `${some(rivals)} ${wereCandidates ? 'started' : 'tried to start'} ${verb(rivals, 'an election', 'elections')}, but ${ref.node(node)} stayed the leader`,
-  'not-elected': ({ nodes }) => `${some(nodes)} did not win`,
+    `${some(rivals)} ${wereCandidates ? `started ${verb(rivals, 'an election', 'elections')}` : 'sought pre-votes'}, but ${ref.node(node)} stayed the leader`,
+  'not-elected': ({ nodes }) => `${some(nodes)} campaigned in vain`,
+
+  rejoined: ({ nodes, leader }) => `${some(nodes)} rejoined without disturbing ${ref.node(leader)}`,
+  'kept-term': ({ nodes }) =>
+    `With PreVote, ${some(nodes)} did not raise ${verb(nodes, 'its term, because its', 'their terms, because their')} pre-votes failed`,
+  'raised-term': ({ node }) => `${ref.Node(node)} had raised its term with each election that it failed to win`,
 
   'no-leader-after': ({ failures }) => `No leader after ${failures} failed elections`,
   'failed-elections': ({ count }) => `So far, ${count} elections have failed`,
@@ -70,9 +75,15 @@ export const LEADERS_EN: Clauses<LeaderFacts> = {
     `${fallSubject(follower, isLatest)} heard nothing from ${ref.node(leader)} for an election timeout`,
   'leader-stopped': ({ leader, isDiskFull, isLatest }) =>
     `${fallSubject(leader, isLatest)} stopped when ${isDiskFull ? 'its disk was full' : 'an fsync failed'}`,
-  'learned-term': ({ node, sender, term }) => `${ref.Node(node)} stepped down when it learned of term ${term} from ${ref.node(sender)}`,
+  'learned-term': ({ node, sender, term, isTold }) =>
+    isTold
+      ? `${ref.Node(node)} learned of term ${term} from ${ref.node(sender)}, and a leader that sees a higher term becomes a follower`
+      : `${ref.Node(node)} stepped down when it learned of term ${term} from ${ref.node(sender)}`,
   'handed-over': ({ node, to }) => `${ref.Node(node)} told ${ref.node(to)} to start an election at once`,
-  'lost-quorum': ({ node }) => `${ref.Node(node)} stepped down because it had not heard from a majority`,
+  'lost-quorum': ({ node, isTold }) =>
+    isTold
+      ? `${ref.Node(node)} had not heard from a majority, so CheckQuorum ended its leadership`
+      : `${ref.Node(node)} stepped down because it had not heard from a majority`,
   'left-voters': ({ node }) => `${ref.Node(node)} led until the change was committed, and then stepped down as it was no longer a voter`,
 
   'voted-for': ({ node, term }) => `A majority voted for ${ref.node(node)} in term ${term}`,
@@ -84,7 +95,7 @@ export const LEADERS_EN: Clauses<LeaderFacts> = {
   'power-failure': ({ request }, names) => `Every node crashed, but a majority had ${names.request(request)} on disk`,
   'commit-forgotten': ({ request, node }, names) =>
     `${ref.Node(node)} does not know yet that ${names.request(request)} is committed, because it has committed no entry of its own term`,
-  'cut-off-leader': ({ node, term }) => `${ref.Node(node)} is cut off from a majority, but still acts as the leader of term ${term}`,
+  'cut-off-leader': ({ node, term }) => `Behind the partition, ${ref.node(node)} still acts as the leader of term ${term}`,
   'paused-leader': ({ node, term }) => `${ref.Node(node)} is paused, and still considers itself the leader of term ${term}`,
 
   'will-fall': ({ leader, deaf, isCertain }) =>

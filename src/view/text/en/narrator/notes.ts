@@ -168,14 +168,13 @@ const NOTES: NoteWords = {
     'No node held back a proposal',
   ],
   retry: [
-    ({ count, nodes }) =>
-      count > 1 ? `Clients retried ${times(count)} for lack of a response` : `one request was sent again, to ${some(nodes)}`,
+    ({ total, nodes }) => (total > 1 ? `Clients retried ${times(total)} in all` : `one request was sent again, to ${some(nodes)}`),
     'No client retried',
   ],
   deliver: [delivery, 'No message arrived twice'],
 };
 
-export function notesText({ kind, parts, isEarlier }: HistoryFacts['notes'], names: Names): string {
+export function notesText({ kind, parts, total, isEarlier }: HistoryFacts['notes'], names: Names): string {
   const [word, none] = NOTES[kind] as NoteWords[NoteKind] & readonly [(noted: Noted<NoteKind>, names: Names) => string, string];
-  return parts.length === 0 ? none : `${isEarlier ? 'Earlier, ' : ''}${word(notedOf(parts), names)}`;
+  return parts.length === 0 ? none : `${isEarlier ? 'Earlier, ' : ''}${word(notedOf(parts, total), names)}`;
 }

@@ -108,19 +108,28 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   'too-few-copies': ({ request, copies }, names) => `${names.request(request)} is on ${share(copies)}; ${majority(copies)}`,
   holders: ({ request, nodes }, names) =>
     `${some(nodes)} ${verb(nodes, 'has', 'have')} ${names.request(request)} in ${verb(nodes, 'its log', 'their logs')}`,
-  'in-no-log': ({ request, node }, names) => `${ref.Node(node)} was asked for ${names.request(request)}, but no log has it`,
+  'in-no-log': ({ request, node }, names) => `${names.request(request)} was sent to ${ref.node(node)}, but no log has it`,
+  'compared-value': ({ key, expected, value }) =>
+    `The compare-and-swap expected ${key} to be ${expected ?? 'absent'}, but ${key} was ${value ?? 'absent'}`,
+  'still-saving': ({ nodes }) =>
+    `${some(nodes)} cannot acknowledge it until ${verb(nodes, 'its slow disk has', 'their slow disks have')} saved it`,
   unacknowledged: ({ node }) => `${ref.Node(node)} has not received the acknowledgements of a majority`,
   'leader-lacks': ({ request, node }, names) => `The leader, ${ref.node(node)}, does not have ${names.request(request)}`,
   'forwarding-lost': ({ request, node, leader, wasDown }, names) =>
     `${ref.Node(node)} forwarded ${names.request(request)} to ${ref.node(leader)}, ${wasDown ? 'which was down' : 'but that message was lost'}`,
-  superseded: ({ request }, names) => `A later leader has committed an entry that conflicts with ${names.request(request)}`,
+  'forwarding-queued': ({ request, node, leader }, names) =>
+    `${ref.Node(node)} forwarded ${names.request(request)} to ${ref.node(leader)}, which is paused`,
+  superseded: ({ request, isFirst, isAtIndex }, names) =>
+    `A later leader has committed an entry that conflicts with ${isAtIndex ? '' : 'an entry before '}${names.request(request)}${isFirst && isAtIndex ? ', the first of them' : ''}`,
   replaced: ({ request, entry }, names) => {
     const other =
       names.write(entry) ?? `${entry.data?.length || entry.type !== 'EntryNormal' ? 'an entry' : 'the no-op'} of term ${entry.term}`;
     return `A later leader replaced ${names.request(request)} with ${other}`;
   },
-  unsaved: ({ request, node }, names) => `${ref.Node(node)} crashed before ${names.request(request)} was on its disk`,
-  'safely-discarded': ({ request }, names) => `That is safe, because ${names.request(request)} was never committed`,
+  unsaved: ({ request, nodes }, names) =>
+    `${some(nodes)} crashed before ${names.request(request)} was on ${verb(nodes, 'its disk', 'their disks')}`,
+  'safely-discarded': ({ requests }, names) =>
+    `That is safe, because ${verb(requests, `${list(requests.map(names.request))} was`, 'they were')} never committed`,
   'refused-because': ({ requests, cause, naming }, names) => {
     const verdict = cause.reason === 'paused' ? 'unsent' : requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
     if (naming === 'names') return `${verdictOn(requests, verdict, names)} because ${refusal(cause)}`;

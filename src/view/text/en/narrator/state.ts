@@ -45,7 +45,6 @@ const RULES: Readonly<Record<Rule, string>> = {
   'stale-until': 'A message from a new leader would make the old one step down',
   'own-term-only': 'A leader commits older entries only along with one from its own term',
   'joint-stays': 'Every decision needs both majorities, until a further change leaves the joint configuration',
-  'sends-entries': 'A leader sends each follower the entries that it lacks',
   'replays-log': 'A restarted node loads its snapshot, and applies only the entries after it',
   'joins-by-change': 'A new node gets no entries and has no vote until a membership change adds it to the cluster',
   'commit-beyond-log': 'A node stops if the commit index that the leader sends it is beyond the end of its log',
@@ -120,7 +119,7 @@ export const STATE_EN: Clauses<StateFacts> = {
     const [first, ...others] = sideSites?.map(sites) ?? [];
     if (others.length > 0)
       return `A partition separates ${first} from ${others.join(' and from ')}, and no side has a majority of running voters`;
-    const groups = sides.length > 3 ? `${sides.length} groups` : sides.map((side) => `{${idRanges(side).join(', ')}}`).join(' and ');
+    const groups = sides.length > 3 ? `${sides.length} groups` : list(sides.map((side) => `{${idRanges(side).join(', ')}}`));
     const cause = sides.length > 1 ? `A partition divides the running voters into ${groups}` : 'Faulty links keep the running voters apart';
     return `${cause}; ${majority(voters)}`;
   },

@@ -22,7 +22,7 @@ export const COMMANDS_ZH: Words<typeof COMMANDS_EN> = {
   plain: { 'heal-all': '恢复网络', 'deliver-all': '全部投递', 'drop-all': '全部丢弃' },
   replaced: (name) => `已替换后续命令“${name}”。`,
   heartbeat: (node) => `节点 ${node} 发送心跳`,
-  request: (request, node) => `在节点 ${node} 执行 ${request}`,
+  request: (request, node) => `在节点 ${node} ${request}`,
   partition: (groups) => `分区 ${groups}`,
   cut: (link) => `切断 ${link}`,
   heal: (link) => `恢复 ${link}`,

@@ -24,9 +24,9 @@ export const SITUATION_ZH: Words<typeof SITUATION_EN> = {
   amongRest: (shape) => `在其余节点之间，${shape}。`,
   healed: '网络恢复正常。',
   askedToCampaign: (node) => `${nodes([node])} 被要求发起选举。`,
-  leaderCrashes: (node) => `领导者${nodes([node])} 崩溃。`,
+  leaderCrashes: (node) => `领导者${nodes([node])} 宕机。`,
   atNodes: {
-    crash: ofNodes('崩溃'),
+    crash: ofNodes('宕机'),
     restart: ofNodes('重启'),
     pause: ofNodes('被暂停'),
     resume: ofNodes('恢复运行'),

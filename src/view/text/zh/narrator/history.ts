@@ -20,8 +20,8 @@ const majority = (ids: readonly NodeId[]): string => `${ids.length} 个中的 ${
 function voters({ voters: ids, learners }: ConfState, when: string): string {
   const others = learners.length === 0 ? '' : `，学习者是${some(learners)}`;
   return ids.length === 1
-    ? `唯一的投票者${when}是${some(ids)}${others}`
-    : `投票者${when}是${some(ids)}${others}，因此多数派是 ${majority(ids)}`;
+    ? `唯一的投票成员${when}是${some(ids)}${others}`
+    : `投票成员${when}是${some(ids)}${others}，因此多数派是 ${majority(ids)}`;
 }
 
 function configuration(facts: HistoryFacts['configuration']): string {
@@ -29,7 +29,7 @@ function configuration(facts: HistoryFacts['configuration']): string {
   const learners = after.learners.filter((id) => !before.learners.includes(id));
   switch (changeOf(facts)) {
     case 'joint':
-      return `集群处于联合共识阶段：旧投票者 ${set(after.votersOutgoing)} 和新投票者 ${set(after.voters)} 各自都需要多数派`;
+      return `集群处于联合共识阶段：旧投票成员 ${set(after.votersOutgoing)} 和新投票成员 ${set(after.voters)} 各自都需要多数派`;
     case 'left-joint':
       return `集群已退出联合共识：${voters(after, '现在')}`;
     case 'none':
@@ -54,13 +54,15 @@ const EFFECTS = { deposes: '由于收不到心跳而发起选举，迫使领导�
 export const HISTORY_ZH: Clauses<HistoryFacts> = {
   configuration,
   'joint-blocked': ({ half: { have, voters: all, needed }, isNew }) =>
-    `${isNew ? '新' : '旧'}投票者中只有 ${have.length} 个能够参与，而 ${all.length} 个中需要 ${needed} 个，因此集群卡住了`,
+    `${isNew ? '新' : '旧'}投票成员中只有 ${have.length} 个能够参与，而 ${all.length} 个中需要 ${needed} 个，因此集群卡住了`,
   'change-repeated': ({ request, index }, names) =>
     tight(`${names.request(request)} 有一个迟到的副本，作为${ref.entry(index)} 再次被提交，因为重复的成员变更不会被过滤`),
   unaware: ({ nodes, campaigners, effect }) => {
     const subject = campaigners.length === nodes.length ? '' : `其中${some(campaigners)} `;
     return tight(`${some(nodes)} 不知道自己已被移除${effect === 'none' ? '' : `，${subject}${EFFECTS[effect]}`}`);
   },
+  'change-unknown': ({ nodes }) => tight(`${some(nodes)} 一直不知道变更已提交，因此仍需要旧配置的多数派，而其中运行的节点太少`),
+  'left-out': ({ node, leader }) => `${ref.node(node)} 不是成员，因此领导者${ref.node(leader)} 不向它发送条目和心跳`,
   'no-machine': ({ nodes }) => tight(`${some(nodes)} 是成员，却从未启动过`),
   'removed-still-leads': ({ node }) => `${ref.node(node)} 已不是成员，却仍是领导者，它的心跳使其他节点无法选出新的领导者`,
 
@@ -90,7 +92,7 @@ export const HISTORY_ZH: Clauses<HistoryFacts> = {
   },
   'read-forgotten': ({ node }) => `${ref.node(node)} 未能确认自己仍是领导者，退位时丢弃了这次读取`,
   'read-was-earlier': ({ write, value }, names) =>
-    tight(`返回 ${value ?? '“未找到”'} 的那次读取开始于 ${names.request(write)} 之前，因此可以返回较旧的值`),
+    tight(`返回 ${value ?? '“未找到”'} 的那次读取开始于 ${names.request(write)} 提交之前，因此可以返回较旧的值`),
   'late-handover': ({ node, to }) => `${ref.node(node)} 已经放弃了转移，但迟到的 TimeoutNow 仍使${ref.node(to)} 发起了选举`,
   'slow-copy': ({ node, time }) => `发给${ref.node(node)} 的副本用了 ${duration(time)}，因为它的链路很慢`,
 
@@ -114,7 +116,7 @@ export const HISTORY_ZH: Clauses<HistoryFacts> = {
   outrun: ({ node, count }) => `${ref.node(node)} 已接连安装了 ${count} 个快照，因为每个快照到达之前，领导者又压缩了日志`,
   'keeps-tail': ({ node, index }) => `${ref.node(node)} 保留着未提交的${ref.entry(index)}，因为不带条目的 AppendEntries 不会删除任何条目`,
   'forgot-leader': ({ node, winner }) => `${ref.node(node)} 已忘记自己的领导者，因此不再忽略${ref.node(winner)} 的投票请求`,
-  'rival-ignored': ({ node, leader }) => `仍能收到${ref.node(leader)} 消息的投票者忽略了${ref.node(node)} 的投票请求`,
+  'rival-ignored': ({ node, leader }) => `仍能收到${ref.node(leader)} 消息的投票成员忽略了${ref.node(node)} 的投票请求`,
 
   notes: notesText,
 
@@ -130,6 +132,10 @@ export const HISTORY_ZH: Clauses<HistoryFacts> = {
     `提交${ref.entry(index)} 时计入了${ref.node(node)}，但它投票给${ref.node(winner)} 时并没有该条目`,
   'read-outdated': ({ node, hasLease, readIndex, other, index }) =>
     `${ref.node(node)} ${hasLease ? '凭租约' : `按截至${ref.entry(readIndex)} 的状态`}作答，而${ref.node(other)} 已经提交了${ref.entry(index)}`,
+  'executed-twice': ({ request, isRetry, effect }, names) =>
+    tight(
+      `${names.request(request)} ${isRetry ? '被客户端重试' : '被网络复制'}后执行了两次${effect ? `，因此 ${effect.key} 变成了 ${effect.value}，而不是 ${effect.instead}` : ''}`,
+    ),
   'logged-twice': ({ request, isRetry }, names) =>
     tight(`${names.request(request)} 在日志中出现了两次，因为${isRetry ? '客户端重试了' : '网络复制了它的提案'}`),
 };

@@ -26,7 +26,7 @@ export const ENDS: Readonly<Record<LeadershipEnd['cause'], (end: LeadershipEnd) 
   'later-term': ({ term, by }) => `${by === 0 ? '' : `从${ref.node(by)} `}得知任期 ${term} 后退位`,
   transfer: () => '已移交',
   'no-quorum': () => '因失去多数派退位',
-  removed: () => '不再是投票者',
+  removed: () => '不再是投票成员',
   other: () => '退位',
 };
 
@@ -52,8 +52,12 @@ export const LEADERS_ZH: Clauses<LeaderFacts> = {
   'led-throughout': ({ node }) => `${ref.node(node)} 始终是领导者`,
   leads: ({ node }) => `${ref.node(node)} 是领导者`,
   stayed: ({ node, rivals, wereCandidates }) =>
-    tight(`${some(rivals)} ${wereCandidates ? '发起了' : '试图发起'}选举，但${ref.node(node)} 仍是领导者`),
-  'not-elected': ({ nodes }) => tight(`${some(nodes)} 没有当选`),
+    tight(`${some(rivals)} ${wereCandidates ? '发起了选举' : '请求了预投票'}，但${ref.node(node)} 仍是领导者`),
+  'not-elected': ({ nodes }) => tight(`${some(nodes)} 竞选失败`),
+
+  rejoined: ({ nodes, leader }) => tight(`${some(nodes)} 已回到集群，没有干扰${ref.node(leader)}`),
+  'kept-term': ({ nodes }) => tight(`由于启用了 PreVote，${some(nodes)} 的预投票失败后，任期没有增加`),
+  'raised-term': ({ node }) => `${ref.node(node)} 此前每发起一次失败的选举，任期就增加一次`,
 
   'no-leader-after': ({ failures }) => `${failures} 次选举失败，仍没有领导者`,
   'failed-elections': ({ count }) => `已有 ${count} 次选举失败`,
@@ -67,10 +71,11 @@ export const LEADERS_ZH: Clauses<LeaderFacts> = {
     `${fallSubject(follower, isLatest)} 在整个选举超时内都没有收到${ref.node(leader)} 的消息`,
   'leader-stopped': ({ leader, isDiskFull, isLatest }) =>
     `${fallSubject(leader, isLatest)} 因${isDiskFull ? '磁盘已满' : ' fsync 失败'}而停止`,
-  'learned-term': ({ node, sender, term }) => `${ref.node(node)} 从${ref.node(sender)} 得知任期 ${term} 后退位`,
+  'learned-term': ({ node, sender, term, isTold }) =>
+    `${ref.node(node)} 从${ref.node(sender)} 得知任期 ${term}${isTold ? '，而领导者发现更高的任期就会成为跟随者' : ' 后退位'}`,
   'handed-over': ({ node, to }) => `${ref.node(node)} 让${ref.node(to)} 立即发起选举`,
-  'lost-quorum': ({ node }) => `${ref.node(node)} 没有收到多数派的消息，因此退位`,
-  'left-voters': ({ node }) => `${ref.node(node)} 一直领导到变更提交，随后因不再是投票者而退位`,
+  'lost-quorum': ({ node, isTold }) => `${ref.node(node)} 没有收到多数派的消息，因此${isTold ? ' CheckQuorum 结束了它的领导' : '退位'}`,
+  'left-voters': ({ node }) => `${ref.node(node)} 一直领导到变更提交，随后因不再是投票成员而退位`,
 
   'voted-for': ({ node, term }) => `多数派在任期 ${term} 投票给了${ref.node(node)}`,
   'requests-dropped': ({ candidate, isPreVote, areAll }) =>
@@ -81,7 +86,7 @@ export const LEADERS_ZH: Clauses<LeaderFacts> = {
   'power-failure': ({ request }, names) => tight(`所有节点都曾宕机，但多数派的磁盘上有 ${names.request(request)}`),
   'commit-forgotten': ({ request, node }, names) =>
     tight(`${ref.node(node)} 还不知道 ${names.request(request)} 已提交，因为它尚未提交自己任期的条目`),
-  'cut-off-leader': ({ node, term }) => `${ref.node(node)} 与多数派的连接已切断，但仍以任期 ${term} 的领导者身份行事`,
+  'cut-off-leader': ({ node, term }) => `在分区的另一侧，${ref.node(node)} 仍以任期 ${term} 的领导者身份行事`,
   'paused-leader': ({ node, term }) => `${ref.node(node)} 已暂停，仍认为自己是任期 ${term} 的领导者`,
 
   'will-fall': ({ leader, deaf, isCertain }) =>

@@ -106,14 +106,11 @@ const NOTES: NoteWords = {
     '没有节点自行生成快照',
   ],
   ProposalHeld: [(noted) => `${who(noted)} 在不知道领导者时暂存了 ${noted.count} 个提案`, '没有节点暂存提案'],
-  retry: [
-    ({ count, nodes }) => (count > 1 ? `由于没有响应，请求被重发了 ${count} 次` : `有一个请求被重发给了${some(nodes)}`),
-    '没有客户端重试',
-  ],
+  retry: [({ total, nodes }) => (total > 1 ? `客户端总共重试了 ${total} 次` : `有一个请求被重发给了${some(nodes)}`), '没有客户端重试'],
   deliver: [delivery, '没有消息到达两次'],
 };
 
-export function notesText({ kind, parts, isEarlier }: HistoryFacts['notes'], names: Names): string {
+export function notesText({ kind, parts, total, isEarlier }: HistoryFacts['notes'], names: Names): string {
   const [word, none] = NOTES[kind] as NoteWords[NoteKind] & readonly [(noted: Noted<NoteKind>, names: Names) => string, string];
-  return parts.length === 0 ? none : tight(`${isEarlier ? '此前，' : ''}${word(notedOf(parts), names)}`);
+  return parts.length === 0 ? none : tight(`${isEarlier ? '此前，' : ''}${word(notedOf(parts, total), names)}`);
 }

@@ -79,7 +79,7 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
 
   'committed-by': ({ request, node, majority: ids, isJoint }, names) =>
     tight(
-      `${isJoint ? '新旧两组投票者各自的' : ''}多数派${ids.length === 0 ? '' : `（${some(ids)}）`}存储了 ${names.request(request)} 之后，${ref.node(node)} 提交了它`,
+      `${isJoint ? '新旧两组投票成员各自的' : ''}多数派${ids.length === 0 ? '' : `（${some(ids)}）`}存储了 ${names.request(request)} 之后，${ref.node(node)} 提交了它`,
     ),
   inherited: ({ request, node }, names) => tight(`${ref.node(node)} 当选时已有 ${names.request(request)}，并随自己任期的条目一起提交了它`),
   forwarded: ({ request, node, leader }, names) => tight(`${ref.node(node)} 把 ${names.request(request)} 转发给了${ref.node(leader)}`),
@@ -95,18 +95,27 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'too-few-copies': ({ request, copies }, names) => tight(`${share(copies)}有 ${names.request(request)}；${majority(copies)}`),
   holders: ({ request, nodes }, names) => tight(`${some(nodes)} 的日志中有 ${names.request(request)}`),
   'in-no-log': ({ request, node }, names) => tight(`${names.request(request)} 发给了${ref.node(node)}，但任何日志中都没有它`),
+  'compared-value': ({ key, expected, value }) =>
+    `比较并交换要求 ${key} ${expected === null ? '不存在' : `的值为 ${expected}`}，但它${value === null ? '不存在' : `的值是 ${value}`}`,
+  'still-saving': ({ nodes }) => tight(`${some(nodes)} 的磁盘很慢，写入磁盘之前无法确认它`),
   unacknowledged: ({ node }) => `${ref.node(node)} 还没有收到多数派的确认`,
   'leader-lacks': ({ request, node }, names) => tight(`领导者${ref.node(node)} 没有 ${names.request(request)}`),
   'forwarding-lost': ({ request, node, leader, wasDown }, names) =>
     tight(`${ref.node(node)} 把 ${names.request(request)} 转发给了${ref.node(leader)}，但${wasDown ? '后者已宕机' : '这条消息丢失了'}`),
-  superseded: ({ request }, names) => tight(`后来的领导者提交了与 ${names.request(request)} 冲突的条目`),
+  'forwarding-queued': ({ request, node, leader }, names) =>
+    tight(`${ref.node(node)} 把 ${names.request(request)} 转发给了${ref.node(leader)}，但后者已暂停`),
+  superseded: ({ request, isFirst, isAtIndex }, names) =>
+    tight(
+      `后来的领导者提交了与${isFirst && isAtIndex ? '其中最早的' : ''} ${names.request(request)} ${isAtIndex ? '' : '之前的条目'}冲突的条目`,
+    ),
   replaced: ({ request, entry }, names) => {
     const other =
       names.write(entry) ?? `任期 ${entry.term} 的${entry.data?.length || entry.type !== 'EntryNormal' ? '一个条目' : '空条目'}`;
     return tight(`后来的领导者用 ${other} 替换了 ${names.request(request)}`);
   },
-  unsaved: ({ request, node }, names) => tight(`${ref.node(node)} 在把 ${names.request(request)} 写入磁盘之前宕机了`),
-  'safely-discarded': ({ request }, names) => tight(`这是安全的，因为 ${names.request(request)} 从未提交`),
+  unsaved: ({ request, nodes }, names) => tight(`${some(nodes)} 在把 ${names.request(request)} 写入磁盘之前宕机了`),
+  'safely-discarded': ({ requests }, names) =>
+    tight(`这是安全的，因为 ${requests.length > 1 ? '它们都' : requests.map(names.request).join('')} 从未提交`),
   'refused-because': ({ requests, cause, naming }, names) => {
     const verdict = cause.reason === 'paused' ? 'unsent' : requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
     if (naming === 'names') return `${verdictOn(requests, verdict, names)}，因为${refusal(cause)}`;

@@ -44,7 +44,6 @@ const RULES: Readonly<Record<Rule, string>> = {
   'stale-until': '收到新领导者的消息后，旧领导者就会退位',
   'own-term-only': '旧任期的条目只能随领导者当前任期的条目一并提交',
   'joint-stays': '在下一次变更退出联合配置之前，每个决定都需要两个多数派',
-  'sends-entries': '领导者会把每个跟随者缺少的条目发给它',
   'replays-log': '重启的节点先加载快照，然后只应用快照之后的条目',
   'joins-by-change': '在成员变更把新节点加入集群之前，它收不到条目，也没有投票权',
   'commit-beyond-log': '如果领导者发来的提交索引超出了节点日志的末尾，该节点就会停止',

@@ -7,6 +7,7 @@ import { duration, oneOf } from '../free-play/phrases.ts';
 import { TIME_PARTS_ZH } from '../free-play/time-parts.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
+import { allAbsent } from './followers.ts';
 
 function betweenSites(places: Share['places'], names: Names): string | undefined {
   const [pair, other] = new Set(places.map((ends) => [...new Set(ends.flatMap((node) => names.site(node) ?? []))].sort().join(' 与 ')));
@@ -40,14 +41,14 @@ export const TIME_CLAIMS_ZH: Clauses<TimeFacts> = {
     if (before !== undefined) return `一次写入的耗时从 ${duration(before)} 变为 ${duration(time)}${where(claim, names)}`;
     return `一次写入${isUnchanged ? '仍然耗时约' : '耗时'} ${duration(time)}${where(claim, names)}`;
   },
-  'writes-go-on': () => '持续写入照常进行',
+  'writes-go-on': ({ absences }) => `${absences.length === 0 ? '' : `虽然少了${allAbsent(absences)}，`}持续写入照常进行`,
   outages: (claim, names) => {
     const { count, time, isOver } = claim;
     if (count === 0) return '没有发生服务中断';
     return `${count === 1 ? '' : `${count} 次`}服务中断${count === 1 ? '' : '共'}${isOver ? '持续了' : '已持续'} ${duration(time)}${where(claim, names)}`;
   },
   'first-leader': ({ time }) => `第一个领导者在 ${duration(time)} 后当选`,
-  'heartbeats-in-time': ({ leader }) => `${ref.node(leader)} 仍是领导者，因为它的心跳依然能在跟随者超时之前到达`,
+  'heartbeats-in-time': ({ leader }) => `${ref.node(leader)} 的心跳依然能在跟随者超时之前到达，因此没有发生选举`,
   'slow-voters': ({ nodes, areNeeded }) =>
     areNeeded ? `不算慢节点就凑不够多数派，因此每次提交都必须等待${oneOf(nodes)}` : `提交不必等待${some(nodes)}，因为其余节点已构成多数派`,
 };
