@@ -83,7 +83,7 @@ test('every fault of a running machine is made and ended from the page, and what
 
   await faults.getByRole('combobox', { name: 'Slow each fsync to' }).selectOption('400 ms');
   await faults.getByRole('combobox', { name: 'Set each tick to' }).selectOption('150 % (slow)');
-  for (const act of ['Set clock', 'Slow down', 'Fill the disk', 'Suppress snapshot reports', 'Fake fsync', 'Fail the next fsync'])
+  for (const act of ['Set clock', 'Slow the disk', 'Fill the disk', 'Suppress snapshot reports', 'Fake fsync', 'Fail the next fsync'])
     await press(cluster, act);
   await expect(inForce(cluster).getByRole('listitem')).toHaveText([
     /^slow clock/,

@@ -55,3 +55,11 @@ test('while a question is open, neither the chart nor the client’s mark gives 
   await expect(chart(page)).toBeVisible();
   await expect(strip(page)).toContainText('Latency');
 });
+
+test('a second press of Next scene skips the steady writes on the way', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#slow-leader-disk', 'learn');
+  await cluster.button('Next scene').dblclick();
+  await expect(page.getByRole('heading', { name: 'A slow follower', exact: true })).toBeVisible({ timeout: 10_000 });
+  await expect(cluster.button('Play')).toBeVisible();
+});

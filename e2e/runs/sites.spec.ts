@@ -80,3 +80,10 @@ test('only a run with sites loads their drawing, and a chapter’s picture has t
   await picture.scrollIntoViewIfNeeded();
   await expect(picture.locator('img')).toHaveAttribute('src', /%3ECentral%3C/);
 });
+
+test('a narrow figure names every site in its rows', async ({ page }) => {
+  await page.setViewportSize({ width: 328, height: 480 });
+  await page.goto('./?embed=1#three-sites?step=57');
+  for (const site of ['East', 'Central', 'West'])
+    await expect(page.locator('[data-part="stage"] text').getByText(site).first()).toBeVisible();
+});

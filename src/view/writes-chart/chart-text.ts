@@ -12,9 +12,10 @@ const MOST_OUTAGES = 10;
 /** Returns the parts of the heading. With `hidesTimes` it has only the counts, because a time could answer an open question. */
 export function chartHeading(figures: WriteFigures, { language }: Catalogue, hidesTimes: boolean = false): readonly string[] {
   const words = WORDS[language];
-  const { outage, latency, acknowledged, missed } = figures;
+  const { outage, outages, latency, acknowledged, missed } = figures;
+  const isSingle = outages.some(({ length }) => length === outage);
   return [
-    !hidesTimes && missed === 0 && outage > 0 && words.outage(duration(outage)),
+    !hidesTimes && missed === 0 && outage > 0 && words[isSingle ? 'outage' : 'outages'](duration(outage)),
     !hidesTimes && missed === 0 && latency !== undefined && words.latency(duration(latency)),
     words.acknowledged(acknowledged),
     missed > 0 && words.missed(missed),

@@ -22,6 +22,12 @@ test('the heading and the description give the outage, the latency and the count
   expect(chartDescription(figures, EN).at(-1)).toMatch(/^An outage began at \d+ ms, and lasted \d{3} ms\.$/);
 });
 
+test('the heading says that its outage is the total of several', () => {
+  const twice = writing().wait(300_000).give({ type: 'crash', node: 1 }).wait(1_000_000).give({ type: 'restart', node: 1 }).wait(300_000);
+  twice.give({ type: 'crash', node: twice.world.head.nodes.find(({ role }) => role === 'leader').id }).wait(1_000_000);
+  expect(chartHeading(figuresOf(twice), EN)[0]).toMatch(/^All outages: \d+ ms$/);
+});
+
 test('a step shows nothing that happens later, and no latency during an outage', () => {
   expect(figuresOf(failover, crash - 1)).toMatchObject({ outage: 0, outages: [], commands: [] });
   const during = figuresOf(failover, crash + 3);

@@ -1,6 +1,7 @@
 /** Moving by scenes, both the scenario's and those of the user's commands. */
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
+import { runState } from '../../state/run-state.ts';
 import { authoredScenesOf, ownScenesOf, reachedStep, replayStart } from '../../state/scenes/own-scenes.ts';
 
 function nextAuthoredScene(session: Session): FrameNumber | undefined {
@@ -19,6 +20,21 @@ export function hasNextScene(session: Session): boolean {
 export function playToNextScene(session: Session): void {
   const frame = nextAuthoredScene(session);
   session.play(frame, { stopsAtScene: frame === undefined && hasNextScene(session) });
+}
+
+/** The scene of the scenario to which Next scene was last asked to play. */
+const awaitedScene = runState<{ readonly frame?: FrameNumber | undefined }>({});
+
+/** Plays to the next scene. A second press on the way to a scene of the scenario skips the rest of the way, as in Present. */
+export function playOrSkipToNextScene(session: Session): void {
+  const frame = nextAuthoredScene(session);
+  const isOnTheWay = session.store.getState().playing && frame !== undefined && frame === awaitedScene.get(session).frame;
+  awaitedScene.set(session, { frame });
+  if (!isOnTheWay) playToNextScene(session);
+  else {
+    session.pause();
+    void runToScene(session, frame);
+  }
 }
 
 export function replay(session: Session): void {

@@ -1,6 +1,6 @@
 /** Plays to the next scene, and stops there. */
 import type { ReactNode } from 'react';
-import { hasNextScene, playToNextScene } from '../../actions/time/scenes.ts';
+import { hasNextScene, playOrSkipToNextScene } from '../../actions/time/scenes.ts';
 import { Button } from '../../controls/button.tsx';
 import { Icon } from '../../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../../session-context.tsx';
@@ -19,7 +19,13 @@ export function NextSceneButton({ className = '', keepsPlace = false }: NextScen
   const hasNext = useSessionState(() => hasNextScene(session));
   if (!hasNext && !keepsPlace) return null;
   return (
-    <Button className={className} data-moves-run="play" title={story.nextHint} disabled={!hasNext} onClick={() => playToNextScene(session)}>
+    <Button
+      className={className}
+      data-moves-run="play"
+      title={story.nextHint}
+      disabled={!hasNext}
+      onClick={() => playOrSkipToNextScene(session)}
+    >
       {story.next}
       <Icon name="forward" size={16} />
     </Button>

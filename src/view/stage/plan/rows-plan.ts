@@ -19,6 +19,8 @@ const WIDEST_HEADS = 420;
 const LANE = { least: 104, roomy: 140 };
 /** `withTerm`: the least width beside a head that is too small for its term, which then stands in the badge. */
 const WORDS = { least: 68, withTerm: 71, staleLeader: 77, roomy: 100 };
+/** The width of the words where they give way to the logs. Nothing else in a row names its site, so that name keeps its room. */
+const CROWDED_WORDS = { usual: 26, withSite: 44 };
 /** The lowest row whose head shows its term, and whose cells have two lines. */
 const ROOMY_ROW = 47;
 /** The width that a roomy stage adds to the minimum of the lane and the words. */
@@ -122,7 +124,8 @@ function headDetail(row: number, width: number): Detail {
 }
 
 /** The columns follow the whole stage, so that opening a panel does not move the heads. */
-function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box: Box, detail: Detail, height: number): RowColumns {
+function headColumns(content: StageContent, box: Box, detail: Detail, height: number): RowColumns {
+  const { width, hasLogs, hasPanel, hasSites, knownLogs } = content;
   const { extent } = NODE_SIZE[detail];
   const shared = hasLogs ? width : Math.min(1.5 * width, 1.5 * WIDEST_HEADS);
   // Rows stand in the middle if they have no logs, or logs that will never fill the stage, even with cells of twice the least width.
@@ -136,7 +139,7 @@ function headColumns({ width, hasLogs, hasPanel, knownLogs }: StageContent, box:
   const leastLogs = hasPanel ? LEAST_LOGS : knownLogs?.entriesWidth;
   // The shapes show the roles too, so the words give way to the logs.
   const isCrowded = (shared < 340 && known === undefined) || (leastLogs !== undefined && box.right - wordsStart - roomyWords < leastLogs);
-  const words = isCrowded ? 26 : roomyWords;
+  const words = isCrowded ? CROWDED_WORDS[hasSites ? 'withSite' : 'usual'] : roomyWords;
   return {
     left,
     headsStart: left + lane,

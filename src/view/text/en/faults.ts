@@ -121,7 +121,7 @@ const MENU_EN = {
   } satisfies Record<MachineFault, string>,
   act: {
     clock: 'Set clock',
-    slow: 'Slow down',
+    slow: 'Slow the disk',
     'fail-flush': 'Fail the next fsync',
     full: 'Fill the disk',
     lying: 'Fake fsync',

@@ -2,6 +2,7 @@
 
 export const WRITES_CHART_EN = {
   outage: (length: string): string => `Outage: ${length}`,
+  outages: (total: string): string => `All outages: ${total}`,
   latency: (latency: string): string => `Latency: ${latency}`,
   acknowledged: (count: number): string => `Acknowledged: ${count}`,
   missed: (count: number): string => `A leader lacked ${count}`,

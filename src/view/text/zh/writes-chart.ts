@@ -4,6 +4,7 @@ import type { WRITES_CHART_EN } from '../en/writes-chart.ts';
 
 export const WRITES_CHART_ZH: Words<typeof WRITES_CHART_EN> = {
   outage: (length) => `服务中断：${length}`,
+  outages: (total) => `累计中断：${total}`,
   latency: (latency) => `延迟：${latency}`,
   acknowledged: (count) => `已确认：${count}`,
   missed: (count) => `领导者缺少 ${count} 次`,
