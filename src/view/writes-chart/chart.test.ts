@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { leaderOf } from '#sim';
 import { led } from '../narrator/range/staging.testkit.ts';
 import { EN } from '../text/en.ts';
 import { chartDescription, chartHeading, writeFiguresAt, writesChart } from './index.ts';
@@ -24,7 +25,7 @@ test('the heading and the description give the outage, the latency and the count
 
 test('the heading says that its outage is the total of several', () => {
   const twice = writing().wait(300_000).give({ type: 'crash', node: 1 }).wait(1_000_000).give({ type: 'restart', node: 1 }).wait(300_000);
-  twice.give({ type: 'crash', node: twice.world.head.nodes.find(({ role }) => role === 'leader').id }).wait(1_000_000);
+  twice.give({ type: 'crash', node: leaderOf(twice.world.head).id }).wait(1_000_000);
   expect(chartHeading(figuresOf(twice), EN)[0]).toMatch(/^All outages: \d+ ms$/);
 });
 
