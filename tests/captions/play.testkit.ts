@@ -29,7 +29,7 @@ export function play(source) {
   return { run, played, versus: read.file.versus, frames: world.frames };
 }
 
-/** Maps `Scene N`, `Slide at step N` and `Contrast` to their sentences. */
+/** Maps `Scene N`, `Slide at step N`, `Contrast` and the labels of a comparison's `Rows` to their words. */
 export async function captionsOf({ run, played, versus }, text) {
   const head = run.ownCommands.head();
   const scenes = commandScenesOf(run).all();
@@ -45,7 +45,8 @@ export async function captionsOf({ run, played, versus }, text) {
   for (const { frame, name, note } of storyScenes(run, stories, '', text)) captions.set(`Slide at step ${frame}`, `${name} | ${note}`);
   if (versus !== undefined) {
     const compared = await playComparison(played, readVersus(versus.text ?? versus, played.scenario).versus);
-    const { remark, contrast } = compareOutcomes(compared, compared.frames, text);
+    const { remark, contrast, lines } = compareOutcomes(compared, compared.frames, text);
+    captions.set('Rows', lines.map(({ label }) => label).join(' | '));
     captions.set('Contrast', remark?.text ?? contrast.sentences.map((sentence) => sentence.text).join(' | '));
   }
   return captions;

@@ -295,12 +295,15 @@ test('both catalogues have the same texts', () => {
 });
 
 test('no text is empty in one language only, and none has a hole in it', () => {
-  const bad = told.filter(({ en, zh }) =>
-    [...en, ...zh].some((text, i) => {
-      const other = i < en.length ? zh[i] : en[i - en.length];
-      return typeof text !== 'string' || /undefined|NaN|\[object|null|\bfunction\b/.test(text) || (text === '') !== (other === '');
-    }),
-  );
+  // Chinese puts no space between two sentences.
+  const bad = told
+    .filter(({ path }) => path !== 'share.frame.space')
+    .filter(({ en, zh }) =>
+      [...en, ...zh].some((text, i) => {
+        const other = i < en.length ? zh[i] : en[i - en.length];
+        return typeof text !== 'string' || /undefined|NaN|\[object|null|\bfunction\b/.test(text) || (text === '') !== (other === '');
+      }),
+    );
   expect(bad).toEqual([]);
 });
 

@@ -96,7 +96,6 @@ export const MEMBER_CHECKS = {
   members: (run, { voters, learners }) =>
     run.last.nodes.some(({ conf }) => areSame(conf.voters, voters) && areSame(conf.learners, learners)),
   'not-members': (run, { nodes }) => nodes.every((id) => isOutside(run, id)),
-  'not-yet-member': (run, { node }) => isOutside(run, node) || !isMemberOf(configurationsOf(run).at(-1).fact.conf, node),
   'took-snapshot': (run, { node, index }) => tookSnapshot(run, node, index),
   'snapshots-taken': (run, { nodes, index }) => nodes.every((id) => tookSnapshot(run, id, index)),
   outrun: isOutrun,

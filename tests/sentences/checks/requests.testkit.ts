@@ -255,7 +255,10 @@ export const REQUEST_CHECKS = {
   ),
   'replies-dropped': ofNamedRequest(hasDroppedReplies),
   'crashed-before-reply': ofRequest(crashedFirst),
-  'no-response': ofRequest(VERDICTS.unanswered),
+  'no-response': ofRequest(
+    (run, request, { hadGivenUp }) =>
+      VERDICTS.unanswered(run, request) && (!hadGivenUp || run.callOf(request).endedAt <= run.frames[run.commitsOf(request)[0].step].time),
+  ),
   'client-waits': ofRequest(VERDICTS.waiting),
 
   'too-few-copies': ofEntries((run, request, { copies }) =>

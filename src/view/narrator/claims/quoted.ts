@@ -12,7 +12,6 @@ export interface QuotedFacts {
   step: { step: FrameNumber; part: 'headline' | 'event' | 'cause' | 'outcomes' | 'effect' | 'because' | 'so' };
   'took-snapshot': { node: NodeId; index: Index };
   'is-leader': { node: NodeId };
-  'not-yet-member': { node: NodeId };
   'stale-leader': { node: NodeId; term: Term; laterTerm: Term };
   'election-failed': { failure: ElectionFailure };
   'rule-at-work': { rule: 'consistency' | 'readWaits' };

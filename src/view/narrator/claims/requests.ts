@@ -49,7 +49,8 @@ export interface RequestFacts {
   'copies-lost': { nodes: readonly NodeId[]; wereDropped: boolean };
   'replies-dropped': { nodes: readonly NodeId[] };
   'crashed-before-reply': { request: Request; node: NodeId };
-  'no-response': { request: Request };
+  /** `hadGivenUp`: the client timed out before the commit. */
+  'no-response': { request: Request; hadGivenUp: boolean };
   'client-waits': { request: Request };
 
   // Why a request waits, or has failed.

@@ -9,8 +9,8 @@ import type { GivenCommand } from '../range/command-scenes.ts';
 import { networkSentences, shapesNetwork } from './situation.ts';
 
 export type Premise =
-  | { readonly type: 'leads'; readonly node: NodeId; readonly term: Term }
-  | { readonly type: 'best-logs' | 'down'; readonly nodes: readonly NodeId[] }
+  | { readonly type: 'leads' | 'stillLeads'; readonly node: NodeId; readonly term: Term }
+  | { readonly type: 'best-logs' | 'down' | 'paused'; readonly nodes: readonly NodeId[] }
   /** `closed` has the smaller of two sides, or else each direction that is closed. */
   | { readonly type: 'network'; readonly closed: readonly (readonly NodeId[])[] };
 
@@ -19,14 +19,20 @@ export function premisesAt(run: NarratedRun, step: FrameNumber, commands: readon
   const frame = run.frame(step);
   const leader = leaderOf(frame);
   const isLed = leader?.health === 'up';
-  const named = commands.flatMap(({ command }) => (command.type === 'crash' || command.type === 'restart' ? command.node : []));
+  const named = commands.flatMap(({ command }) =>
+    command.type === 'crash' || command.type === 'restart' || command.type === 'pause' ? command.node : [],
+  );
   const down = frame.nodes.filter(({ id, health, incarnation }) => health === 'down' && incarnation > 0 && !named.includes(id));
+  const paused = frame.nodes.filter((node) => node.paused && !named.includes(node.id));
+  const stale = frame.nodes.filter((node) => node !== leader && node.health === 'up' && node.state === 'StateLeader');
   const best = frame.nodes.filter(({ log }) => frame.nodes.every((other) => !isAhead(lastIdOf(other.log), lastIdOf(log))));
   const namesLogs = !isLed && run.setup().given !== undefined && best.length < frame.nodes.length;
   const premises: readonly (Premise | false)[] = [
     isLed && { type: 'leads', node: leader.id, term: leader.term },
+    ...stale.map(({ id, term }): Premise => ({ type: 'stillLeads', node: id, term })),
     namesLogs && { type: 'best-logs', nodes: best.map(({ id }) => id) },
     down.length > 0 && { type: 'down', nodes: down.map(({ id }) => id) },
+    paused.length > 0 && { type: 'paused', nodes: paused.map(({ id }) => id) },
     !commands.some(shapesNetwork) && { type: 'network', closed: closedIn(frame) },
   ];
   return premises.filter((premise) => premise !== false);
@@ -57,9 +63,10 @@ export function stateSentences(
   const { situation: words } = text;
   const frame = run.frame(step);
   return premises.flatMap((premise) => {
-    if (premise.type === 'leads') return words.leads(premise.node, premise.term);
+    if ('term' in premise) return words[premise.type](premise.node, premise.term);
     if (premise.type === 'network') return networkSentences(frame, run.setup(), text);
     if (premise.type === 'best-logs') return words.bestLogs(premise.nodes);
+    if (premise.type === 'paused') return words.atNodes.pause(premise.nodes);
     const sites = wholeSites(sitesAmong(run.setup(), frame.nodes.length), premise.nodes);
     return sites ? text.sites.situation.down(sites) : words.down(premise.nodes);
   });

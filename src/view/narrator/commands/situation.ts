@@ -86,7 +86,7 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
   }
   switch (command.type) {
     case 'request': {
-      if (command.op.type === 'get' && !command.op.local) return words.read(onOneLine(command.op.key), command.node);
+      if (command.op.type === 'get') return words[command.op.local ? 'readLocally' : 'read'](onOneLine(command.op.key), command.node);
       if (!isPlainWrite(command.op)) return ordinary();
       const names = group.flatMap((each) => (each.command.type === 'request' ? commandName(text, each.command.op) : []));
       return words.write(names, command.node);

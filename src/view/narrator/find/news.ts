@@ -1,12 +1,12 @@
 /** Finds what is new in a scene of commands. What an earlier scene has told is left out. */
-import { type FrameNumber, isRunning, leaderOf, nodeOf } from '#sim';
+import { decides, type FrameNumber, isRunning, leaderOf, nodeOf } from '#sim';
 import type { NarratedRun } from '../../step/run.ts';
 import type { Leadership, RequestFate, Summary } from '../../summary/facts.ts';
 import { hasSucceeded, hasTakenEffect, isDoomed, keepsCommits, type RequestStatus, statusOf } from '../../summary/request-status.ts';
 import { leadersUpTo, summarize } from '../../summary/summary.ts';
 import { isGrantedVote } from '../../text/claim-parts.ts';
 import { leaderlessOutcome } from '../range/election-states.ts';
-import { leaderOutcome, servingOutcome } from '../range/leader-states.ts';
+import { acknowledgersOf, leaderOutcome, servingOutcome } from '../range/leader-states.ts';
 import type { Outcome, SettledState } from '../range/outcome.ts';
 import { commitTestAt } from '../range/settled.ts';
 import { type Vacancy, vacancyOf } from './causes/vacancy.ts';
@@ -85,6 +85,9 @@ function newsworthyState(run: NarratedRun, { from, to, state }: Outcome, winner:
   // A stale leader is news again if the network has changed, and it stays although its heartbeats arrive.
   if (isSuccessor && state.isIgnored && frame.links !== run.frame(from).links) return state;
   const own = isSuccessor ? leaderOutcome(frame, setup, [leader], commitTestAt(run, frame), leader.term) : state;
+  // Which steady write happens to be stuck says nothing about the command.
+  const reached = own.type === 'uncommitted' && frame.steady?.every ? acknowledgersOf(frame, setup, own.leader) : undefined;
+  if (reached !== undefined && !decides(reached) && 'leader' in own) return { ...own, type: 'leader-alone', reached };
   const isLeftBehind = isSuccessor && own.type === 'extra-entry';
   const wasJoint = own.type === 'joint' && (nodeOf(run.frame(from).nodes, leader.id)?.conf.votersOutgoing.length ?? 0) > 0;
   return isLeftBehind || wasJoint ? servingOutcome(frame, setup, leader) : own;

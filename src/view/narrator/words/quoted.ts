@@ -23,7 +23,6 @@ const QUOTES: { readonly [Type in keyof QuotedFacts]: Quote<QuotedFacts[Type]> }
   },
   'took-snapshot': ({ node, index }, { events }) => events.snapshotTaken(node, index),
   'is-leader': ({ node }, { story }) => story.state.leads(node),
-  'not-yet-member': ({ node }, { events }) => events.notYetMember(node),
   'stale-leader': ({ node, term, laterTerm }, { story }) => story.reason.staleLeader(node, term, laterTerm),
   'election-failed': ({ failure }, text) => electionFailureText(failure, text),
   'rule-at-work': ({ rule }, { story }) => story.rule[rule],

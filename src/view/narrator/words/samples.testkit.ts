@@ -166,6 +166,7 @@ const VARIANTS = {
   unsaved: each('nodes', [[1], [1, 2, 3]]),
   'safely-discarded': each('requests', [[WRITE], [WRITE, REMOVAL]]),
   'compared-value': [{ expected: null }, { expected: '0', value: null }],
+  'no-response': both('hadGivenUp'),
   'forwarding-lost': both('wasDown'),
   replaced: each('entry', [ENTRY, { ...ENTRY, data: undefined }]),
   'refused-because': ['only', 'write', 'names'].map((naming) => ({ naming, cause: { node: 2, reason: 'no-leader' } })),

@@ -1,4 +1,5 @@
 import { type Bookmark, NOTE_LENGTH } from '#scenario';
+import type { Command } from '#sim';
 import { consequenceText, optionsAtWork, type RowStory, type SceneText } from '#view/narrator';
 import { commandSentences, type Premise, premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
 import { isPlainWrite, type NarratedRun } from '#view/step';
@@ -60,13 +61,15 @@ function consequenceScene(run: NarratedRun, story: RowStory, text: Catalogue): B
   return { frame, ...withinLimits({ name, note }) };
 }
 
+function isNamedByResult(command: Command): boolean {
+  if (command.type === 'conf-change') return command.changes.length === 1;
+  return command.type === 'snapshot' || (command.type === 'request' && isPlainWrite(command.op));
+}
+
 function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, hasSetUp: boolean, text: Catalogue): Bookmark {
   const { result, points } = row;
   const untold = hasSetUp ? later : [...given, ...later];
-  // The result names the writes and the snapshots itself.
-  const areNamed =
-    result !== undefined &&
-    untold.every(({ command }) => command.type === 'snapshot' || (command.type === 'request' && isPlainWrite(command.op)));
+  const areNamed = result !== undefined && untold.every(({ command }) => isNamedByResult(command));
   const told = areNamed ? [] : commandSentences(run, untold, text);
   const commands =
     hasSetUp && result !== undefined ? told.map((sentence, at) => (at === 0 ? text.situation.later(sentence) : sentence)) : told;

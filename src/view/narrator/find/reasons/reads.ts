@@ -1,11 +1,10 @@
 /** The reasons of scenes whose subject is a read. */
-import type { NodeId } from '#raft';
 import { type Frame, isRunning, type NodeView, nodeOf, Reach, waitsForSnapshot } from '#sim';
 import { onOneLine } from '../../../log/cell-text.ts';
-import { configurationOf, isVoter } from '../../../network/reach.ts';
 import type { RequestFate } from '../../../summary/facts.ts';
 import { summarize } from '../../../summary/summary.ts';
 import type { Candidate, Claim } from '../../claims/claim.ts';
+import { leftOut } from '../members.ts';
 import type { SceneScope } from '../news.ts';
 import { isSound } from '../range.ts';
 import { historyOf, served } from '../request-history.ts';
@@ -32,7 +31,7 @@ export function unservedReadReason(scope: SceneScope, fate: RequestFate): Reason
   if (lost !== undefined) return lost;
   const leader = leaderWithoutConfirmation(scope, fate);
   const wait = leader === undefined ? historyOf(scope, fate).at(-1) : undefined;
-  if (wait !== undefined) return twoSentences(wait, [wait.type === 'read-waited' ? outsider(scope, wait.node) : undefined]);
+  if (wait !== undefined) return twoSentences(wait, [wait.type === 'read-waited' ? leftOut(scope, wait.node) : undefined]);
   if (leader === undefined) return unconfirmedRead(scope, fate) ?? lateVotes(scope) ?? interruption(scope);
   const waits = isSound(scope) ? READ_WAITS : undefined;
   const others = scope.frame.nodes.filter((node) => !isRunning(node) || !waitsForSnapshot(scope.frame, leader, node));
@@ -56,11 +55,6 @@ function neverWritten({ run }: SceneScope, { kind, answered, frame: asked }: Req
   const writesKey = (other: RequestFate): boolean => other.kind.type === 'write' && other.kind.op.key === key;
   const wasWritten = summarize(run, 0, asked).requests.some((other) => writesKey(other) && other.committed !== undefined);
   return isInTable || wasWritten ? undefined : { type: 'never-written', key: onOneLine(key) };
-}
-
-function outsider({ frame }: SceneScope, node: NodeId): Candidate {
-  const conf = configurationOf(frame);
-  return isVoter(conf, node) || conf.learners.includes(node) ? undefined : { type: 'not-yet-member', node };
 }
 
 function crashOfItsNode(fate: RequestFate): Candidate {

@@ -102,7 +102,8 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
     `${verb(nodes, 'An acknowledgement', 'Acknowledgements')} from ${some(nodes)} ${verb(nodes, 'was', 'were')} dropped`,
   'crashed-before-reply': ({ request, node }, names) =>
     `${ref.Node(node)} crashed before it could answer the client that sent ${names.request(request)}`,
-  'no-response': ({ request }, names) => `The client that sent ${names.request(request)} got no response`,
+  'no-response': ({ request, hadGivenUp }, names) =>
+    `The client that sent ${names.request(request)} ${hadGivenUp ? 'had already timed out, so it ' : ''}got no response`,
   'client-waits': ({ request }, names) => `The client that sent ${names.request(request)} is still waiting`,
 
   'too-few-copies': ({ request, copies }, names) => `${names.request(request)} is on ${share(copies)}; ${majority(copies)}`,

@@ -17,6 +17,7 @@ const skipped = (steps: number, terms: number): string => `${whole(steps)} 步${
 export const SITUATION_ZH: Words<typeof SITUATION_EN> = {
   question: '接下来会发生什么？',
   leads: (node, term) => `节点 ${node} 是任期 ${term} 的领导者。`,
+  stillLeads: (node, term) => `节点 ${node} 仍以任期 ${term} 的领导者身份行事。`,
   bestLogs: ofNodes('的日志最新'),
   down: ofNodes('已宕机'),
   cutOff: ofNodes('与其他节点断开'),
@@ -35,6 +36,7 @@ export const SITUATION_ZH: Words<typeof SITUATION_EN> = {
   },
   write: (names, node) => `客户端向节点 ${node} 发送 ${names.length > 2 ? `${names.length} 次写入` : names.join(' 和 ')}。`,
   read: (key, node) => `客户端向节点 ${node} 读取 ${key}。`,
+  readLocally: (key, node) => `客户端在节点 ${node} 本地读取 ${key}。`,
   dropped: (count) => `${count} 条消息被丢弃。`,
   more: (count) => `之后还有 ${count} 条命令。`,
   later: (told) => `在此期间，${told}`,

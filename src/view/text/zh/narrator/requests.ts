@@ -89,7 +89,8 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'replies-dropped': ({ nodes }) => tight(`${some(nodes)} 的确认被丢弃了`),
   'crashed-before-reply': ({ request, node }, names) =>
     tight(`${ref.node(node)} 还没来得及响应发送 ${names.request(request)} 的客户端就宕机了`),
-  'no-response': ({ request }, names) => tight(`发送 ${names.request(request)} 的客户端没有得到响应`),
+  'no-response': ({ request, hadGivenUp }, names) =>
+    tight(`发送 ${names.request(request)} 的客户端${hadGivenUp ? '此前已经超时，因此' : ''}没有得到响应`),
   'client-waits': ({ request }, names) => tight(`发送 ${names.request(request)} 的客户端仍在等待`),
 
   'too-few-copies': ({ request, copies }, names) => tight(`${share(copies)}有 ${names.request(request)}；${majority(copies)}`),
