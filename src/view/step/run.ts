@@ -1,6 +1,18 @@
 /** The parts of a run that the description of a step reads. */
 
-import type { ClusterSetup, Command, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart, StopEvents } from '#sim';
+import type {
+  ClusterSetup,
+  Command,
+  Frame,
+  FrameNumber,
+  History,
+  KeyEvents,
+  Moment,
+  Point,
+  PointedPart,
+  ProgressStops,
+  StopEvents,
+} from '#sim';
 import { RunHistory } from '#sim';
 import type { Narrator } from './narrator.ts';
 import type { Topic } from './topic.ts';
@@ -10,6 +22,8 @@ export interface NarratedRun {
   keyEvents(): KeyEvents;
   /** The events at which the step buttons stop. The default is `keyEvents`. */
   stopEvents?(): StopEvents;
+  /** Given if the step buttons stop where a follower's progress changes. */
+  progressStops?(): ProgressStops | undefined;
   moments(): readonly Moment[];
   setup(): ClusterSetup;
   /** Ascending by frame. */

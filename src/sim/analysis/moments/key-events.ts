@@ -16,6 +16,7 @@ import { type EventKind, eventKind } from './event-kind.ts';
 import { happeningIn, happeningOf, nodeIn } from './happening.ts';
 import type { Happening } from './moment.ts';
 import { type Pace, paceOf } from './pace.ts';
+import { ProgressStops } from './progress-stops.ts';
 import { RoutineWrites } from './routine-writes.ts';
 
 /** The commands of manual mode whose result is the next event. */
@@ -32,6 +33,8 @@ export interface KeyEvent {
 }
 
 export class KeyEvents {
+  /** Undefined unless the nodes run etcd's algorithm in one group, whose picture has progress states. */
+  readonly progress: ProgressStops | undefined;
   readonly #pace: Pace;
   readonly #events = new Map<FrameNumber, KeyEvent>();
   /** The frames of the key events, ascending. */
@@ -49,11 +52,13 @@ export class KeyEvents {
 
   constructor(setup: ClusterSetup) {
     this.#pace = paceOf(setup);
+    this.progress = setup.algorithm === undefined && setup.regions.length === 0 && !setup.logs ? new ProgressStops() : undefined;
   }
 
   /** Takes the next frame of the run, and returns what matters in it. */
   add(previous: Frame, frame: Frame): Happening | undefined {
     const { event } = frame;
+    this.progress?.add(previous, frame);
     if (event.type === 'command' && 'message' in event.command) this.#touched.add(event.command.message);
     const isTouched = event.type === 'deliver' && (this.#touched.has(event.flight.id) || this.#touched.has(event.flight.copyOf));
     const happening = this.#happeningIn(previous, frame) ?? (isTouched ? happeningOf(frame, { type: 'minor' }) : undefined);

@@ -63,6 +63,7 @@ function cacheOf(session: Session): StepCache {
     frame: (number) => session.frame(number),
     keyEvents: () => session.keyEvents(),
     stopEvents: () => session.stopEvents(),
+    progressStops: () => (session.store.getState().stopsAtProgress ? session.keyEvents().progress : undefined),
     moments: () => session.moments(),
     setup: () => session.setup(),
     scenes: subject === undefined ? scenes.scenes : [subject],
