@@ -82,4 +82,6 @@ test('on a phone, a removed leader is marked as not a member', async ({ page }) 
     '#v1/rY5NC4IwGMe_y3OekC1ftlt4CqJDdBsexvaYgm6hSwjxuzcNLDpm19__hd8ABjgoWTcB1qhcZQ0Q6ICHIQEFfBgJSOBC0A0ZwD1u6OtS66CRqqwMwpgTEUfvTFlTBKqU5or-yFjtIfVXM_G_YmlmvpnNeK_1EWVrsD1N_dfsoIHH_h1cK01XzWafo8uC93dn_agPgRey7nAkEWWMJZNZutrsT0rJNqEpm5R265TO2Ngev6zob1Z5Pj4B?step=321',
   );
   await expect(cluster.node(3)).toContainText(/not a\s*member/);
+  await expect(cluster.node(3)).not.toContainText('follower');
+  await expect(cluster.node(3)).toHaveAccessibleName(/^Node 3, not a member/);
 });

@@ -16,6 +16,8 @@ interface RowRoom {
   readonly membersEnd?: number | undefined;
   /** The left edge of the row's values, or `edge` if it shows none. */
   readonly valuesStart: number;
+  /** The tag would be read as the row's voters, so it must not stand in their column. */
+  readonly keepsMembers?: boolean;
   readonly hasLane: boolean;
   /** The part of the lane that a request or lost entries take. */
   readonly taken: Span | undefined;
@@ -53,6 +55,6 @@ export function tagPlace(room: RowRoom, widthAt: (level: TagLevel, isBrief: bool
   const partlyInSlots = within('end', Math.max(emptyFrom, Math.floor(valuesStart - widthAt('end', true))), valuesStart, true);
   const fallbacks = isVerdict
     ? [overMembers(false), besideValues(true), overMembers(true), partlyInSlots]
-    : [besideValues(true), inSlots, overMembers(false), overMembers(true)];
+    : [besideValues(true), inSlots, ...(room.keepsMembers ? [] : [overMembers(false), overMembers(true)])];
   return besideValues(false) ?? fallbacks.find(Boolean);
 }

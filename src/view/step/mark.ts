@@ -17,8 +17,14 @@ type Shape =
   | { readonly shape: 'cause'; readonly node: NodeId; readonly flight: Flight }
   /** An amber label for a timeout, a finished disk write or a command, which no message has caused. The wordings are ordered from long to short. */
   | { readonly shape: 'trigger'; readonly node: NodeId; readonly wordings: Lines }
-  /** A few words beside a node. */
-  | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: Catalogue) => string; readonly isProminent?: boolean }
+  /** A few words beside a node. With `isOutside`, they say that it is not a member, which a badge says in the place of its role. */
+  | {
+      readonly shape: 'note';
+      readonly node: NodeId;
+      readonly words: (text: Catalogue) => string;
+      readonly isProminent?: boolean;
+      readonly isOutside?: boolean;
+    }
   | { readonly shape: 'tally'; readonly node: NodeId; readonly majority: Majority }
   /** A labelled bar beside a node, of which `fraction` is left. */
   | { readonly shape: 'countdown'; readonly node: NodeId; readonly fraction: number; readonly lines: Lines }

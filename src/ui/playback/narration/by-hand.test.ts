@@ -102,3 +102,21 @@ test('within a scene in Manual, Next scene narrates as Play does', async () => {
   expect(toNextScene.length).toBeGreaterThan(1);
   expect(toNextScene).toEqual((await headlines({ isByUser: true })).slice(0, toNextScene.length));
 });
+
+test('a replay never returns to the headline of an earlier scene', async () => {
+  const run = manualRun(
+    [
+      [1, 4, 4],
+      [1, 2, 2, 2],
+      [1, 4, 4, 7],
+    ],
+    {},
+  );
+  for (let round = 0; round < 2; round += 1) run.give({ type: 'timeout', node: 3 }).give({ type: 'deliver-all' });
+  const { shown } = await replayOf(run);
+  const later = shown.slice(shown.findIndex(({ headline }) => headline.startsWith('Next: ')) + 1);
+  expect(later.map(({ headline }) => headline)).toEqual([
+    'Node 3’s clock skips to its next timeout.',
+    'The leader, node 3, sends 2 heartbeats',
+  ]);
+});

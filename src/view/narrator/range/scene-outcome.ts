@@ -1,5 +1,5 @@
 /** Decides which steps tell the result of a scene of commands. */
-import type { FrameNumber } from '#sim';
+import { type FrameNumber, impasseOf } from '#sim';
 import type { NarratedRun } from '../../step/run.ts';
 import { hasOutcomes } from '../../summary/summary.ts';
 import { type CommandScene, commandScenesOf } from './command-scenes.ts';
@@ -25,7 +25,9 @@ export function toldOutcomeAt(run: NarratedRun, step: FrameNumber, isDetailed: b
   while (stop > scene.start && isFutile(stop)) stop = events.stopBefore(stop);
   const isRoutine = !isDetailed && events.at(step) === undefined && events.isIdleRound(stop);
   if (isRoutine && stop >= scene.start && isFinalOutcome(run, run.frame(stop))) return sceneOutcome(run, scene, stop);
-  return outcomeAt(run, step);
+  // An impasse never settles, but once it has been told, it says more than a routine event.
+  const isTold = !isDetailed && events.at(step) === undefined && (scenes.stepOf(scene) ?? step) < step;
+  return isTold && impasseOf(run.frame(step), run.setup()) !== undefined ? sceneOutcome(run, scene, step) : outcomeAt(run, step);
 }
 
 /** Commands will follow without the user's help, so the outcome neither offers a remedy nor promises that the leader stays. */

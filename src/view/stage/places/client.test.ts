@@ -28,7 +28,7 @@ test.each(['→ ok, but lost', '→ 1, stale', '→ not found', '→ strawberrie
 test('further requests are counted beside the figure, or else after the request', () => {
   const words = { requests: ['put x=2'], results: ['waiting'], further: 3 };
   expect(place(57, words).count).toBe('+3');
-  expect(textsOf(place(57, words, 28))[0]).toBe('x=2 +3');
+  expect(textsOf(place(57, words, 28))[0]).toBe('x=2 (+3)');
   expect(textsOf(place(120, words, 28))[0]).toBe('put x=2 (+3)');
 });
 

@@ -55,8 +55,8 @@ export function placeClient(slot: Slot, words: RequestWords, sizes: LabelSizes):
   const count = words.further === 0 ? undefined : `+${words.further}`;
   // A third line takes the figure's room.
   const hasFigureRoom = result.length <= 1 && 2 * clientLine + sizes.figure <= slot.bottom - slot.top;
-  const fitsInBrackets = words.requests.some((request) => textWidth(`${request} (${count})`, font) <= room);
-  const suffix = count === undefined || hasFigureRoom ? '' : fitsInBrackets ? ` (${count})` : ` ${count}`;
+  // Without its brackets, the count would read as a sum.
+  const suffix = count === undefined || hasFigureRoom ? '' : ` (${count})`;
   const request = fitRequest(words.requests, room - textWidth(suffix, font), font, hasFigureRoom && count === undefined ? 2 : 1);
   const hasFigure = hasFigureRoom && request.length === 1;
   const textHeight = (request.length + Math.max(1, result.length)) * clientLine;

@@ -29,9 +29,10 @@ export function useRequests(): readonly ClientRequest[] {
     const texts = wordings(text).slice(isBrief ? -1 : 0);
     const description = text.marks.request.at(node, texts[0]?.join(' ') ?? '');
     const uncounted = wordings(text, false).slice(isBrief ? -1 : 0);
-    // A stale or lost result gives up its value before it gives up the word.
-    const verdict = state === 'stale' || state === 'lost' ? [text.marks.request[`${state}Alone`]] : [];
-    const results = [...uncounted.map(([, result]) => result), ...verdict];
+    const whole = uncounted.map(([, result]) => result);
+    // A stale or lost result gives up its arrow, and then its value, before it gives up the word.
+    const isHarm = state === 'stale' || state === 'lost';
+    const results = isHarm ? [...whole, ...whole.map((result) => result.replace(/^→ /, '')), text.marks.request[`${state}Alone`]] : whole;
     const words = { requests: [uncounted[0]?.[0].replace(/:$/, '') ?? ''], results, further };
     return { node, state, words, description };
   });
