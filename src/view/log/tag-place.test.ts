@@ -37,3 +37,9 @@ test('a tag covers the configurations only if it does not fit after them', () =>
   const room = { ...ROW, edge: 390, slotsEnd: 190, membersEnd: 310, valuesStart: 390, hasLane: false };
   expect([80, 81].map((width) => tagPlace(room, () => width, true).from)).toEqual([310, 190]);
 });
+
+test('a follower’s state never stands in the column of the voters', () => {
+  const room = { ...ROW, hasLane: false, membersEnd: 360 };
+  expect(tagPlace(room, widthAt, false)).toMatchObject({ from: 280, level: 'end' });
+  expect(tagPlace({ ...room, keepsMembers: true }, widthAt, false)).toBeUndefined();
+});

@@ -189,7 +189,8 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     parts: [
       section('find-leader'),
       section('linearizability'),
-      run('unit-retry'),
+      // On a phone, the usual height would cut the key under the logs.
+      { ...run('unit-retry'), stageHeight: 336 },
       section('serial-numbers'),
       run('unit-read', '11-reads'),
       section('read-index'),
