@@ -1,6 +1,6 @@
 /** Compare: the same commands with one change, on slides and in the laboratory. */
 import { readFileSync } from 'node:fs';
-import { NETWORKS } from '#testkit/ui/course/lesson/networks';
+import { NETWORKS } from '#testkit/ui/course/lesson/from-run/networks';
 import { layoutFaults } from '#testkit/ui/stage/fit/layout-faults';
 import { expectCommands } from '../support/challenge.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
