@@ -39,7 +39,8 @@ test('the outcome waits for a client that retries', async () => {
 
 test('equal requests are paired by their commands', async () => {
   const steps = ['when agreed: get x at 1', 'after 100ms: put x = 1 at 1', 'after 100ms: get x at 1'];
-  expect((await compare(fileOf(THREE, steps), 'without 1')).cells('get x')).toEqual([
+  const { cells } = await compare(fileOf(THREE, steps), 'without 1');
+  expect([...cells('get x (earlier)'), ...cells('get x (later)')]).toEqual([
     ['Sent to node 1, and returned “not found”.', 'Not given in this run.'],
     ['Sent to node 1, and returned 1.', 'Sent to node 1, and returned 1.'],
   ]);

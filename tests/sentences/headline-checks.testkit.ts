@@ -235,6 +235,7 @@ const FAULTS = [
     'link (\\d+) → (\\d+): latency (\\d+) ms',
     ({ command }, from, to, millis) => command.from === +from && command.to === +to && command.latency === 1_000 * millis,
   ],
+  ['link \\d+ → \\d+: no change', ({ frame, previous }) => JSON.stringify(frame.links) === JSON.stringify(previous.links)],
   [
     'network partition: (.*)',
     (at, text) => {

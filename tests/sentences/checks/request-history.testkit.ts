@@ -2,8 +2,8 @@
 
 import { entriesOf } from '#sim';
 import { entryOn, isSame, leads, requestIn } from '../evidence.testkit.ts';
-import { forwardOf, isHandedOver, REFUSALS, timedOut } from './requests.testkit.ts';
-import { isDiscarded, isOk, isSlowLink, ofRequest, statusOf } from './shared.testkit.ts';
+import { forwardOf, isHandedOver, REFUSALS, responseTo, timedOut } from './requests.testkit.ts';
+import { isDiscarded, isOk, isSlowLink, ofRequest } from './shared.testkit.ts';
 
 export const retriesOf = (run, { call }) => run.frames.filter(({ event }) => event.type === 'retry' && event.call === call);
 const appliedAt = (run, { call }, type) => [...new Set(run.factsOf(type).flatMap(({ fact }) => (fact.call === call ? fact.index : [])))];
@@ -93,9 +93,7 @@ export const REQUEST_HISTORY_CHECKS = {
   'read-was-earlier': ofRequest((run, read, { write, value }) => {
     const { kind } = run.request(write);
     const [{ step }] = run.commitsOf(run.request(write));
-    return (
-      statusOf(run, read) !== 'pending' && run.callOf(read).result.value === value && read.step < step && kind.op.key === read.kind.op.key
-    );
+    return responseTo(run, read).result.value === value && read.step < step && kind.op.key === read.kind.op.key;
   }),
   'late-handover': (run, { node, to }) => {
     const handovers = run.campaigns.filter((each) => each.node === to && each.startedBy === node);

@@ -49,7 +49,7 @@ const VERDICTS = {
 };
 
 /** raftexample answers in the event of the request, without a call. */
-function responseTo(run, { step, kind, call }) {
+export function responseTo(run, { step, kind, call }) {
   const { http, time } = run.frames[step];
   if (http?.frame !== step) return run.calls.get(call);
   return { op: kind.op, endedAt: time, result: { ok: true, value: http.value ?? null, index: run.node(http.node, step).applied } };
