@@ -61,7 +61,10 @@ export function rowStory(run: NarratedRun, row: SceneRow, head: FrameNumber): Ro
   const last = afterBoots(run, (given.at(-1) as GivenCommand).frame);
   const news = events && row.result && newsOf(run, sceneOutcome(run, row.last, end));
   const termAt = (step: FrameNumber): number => Math.max(...run.frame(step).nodes.map(({ term }) => term));
-  const isRepeated = termAt(end) - termAt(row.first.start - 1) >= 2 || stepsOf(['pre-candidate'], last).length >= 4;
+  // The campaigns of a node that is cut off are no consequence of a request that simply succeeds.
+  const hasSucceeded = news !== undefined && news.groups.length > 0 && news.groups.every(({ status }) => status === 'done');
+  const isRoutine = hasSucceeded && (news.winner ?? news.deposed) === undefined;
+  const isRepeated = !isRoutine && (termAt(end) - termAt(row.first.start - 1) >= 2 || stepsOf(['pre-candidate'], last).length >= 4);
   // The last win is the outcome's own news, and so is a step-down in its term.
   const isEarly = (step: FrameNumber): boolean => step < end && (news?.winner === undefined || termAt(step) < news.winner.term);
   const candidates = CONSEQUENCES.map((kinds) => stepsOf(kinds, last).filter(isEarly)).find(({ length }) => length > 0) ?? [];

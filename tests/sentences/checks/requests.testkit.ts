@@ -238,6 +238,8 @@ export const REQUEST_CHECKS = {
   'steady-discarded': hasDiscarded,
 
   'committed-by': ofEntries(wasOnMajority),
+  'each-committed': (run, { requests, node }) =>
+    requests.every((request) => ofEntries(wasOnMajority)(run, { request, node, majority: [], isJoint: false })),
   inherited: ofEntries(isInherited),
   forwarded: ofRequest((run, request, { node, leader }) => forwardOf(run, request, node, leader) !== undefined),
   'copies-resent': (run, claim) =>

@@ -71,7 +71,9 @@ const STATEMENTS = {
 /** These rules explain an event, which must therefore have happened. */
 const RULES_AT_WORK = {
   'awaits-timeout': (run) =>
-    run.allowsForecast && run.losses.some(({ step, lostBy }) => step > run.from && (lostBy === 'dropped' || lostBy === 'chance')),
+    run.allowsForecast &&
+    (run.losses.some(({ step }) => step > run.from) ||
+      run.commands.some(({ step, command }) => step > run.from && command.type === 'pause')),
   'sends-snapshot': (run) => hasFactInRange(run, 'SnapshotInstalled'),
   'commit-beyond-log': (run) =>
     run

@@ -147,7 +147,8 @@ export const TIME_CHECKS = {
     const wasSo = claim.before === undefined || writes.some(({ askedAt, endedAt }) => endedAt - askedAt === claim.before);
     return wasSo && writes.slice(-5).some((call) => tookThatLong(run, call, claim));
   },
-  'writes-go-on': (run, { absences }) =>
+  'writes-go-on': (run, { absences, wereStuck }) =>
+    (!wereStuck || serverAt(run, run.frames[run.from]) === undefined) &&
     (absences.length === 0 || servesWithout(run, absences)) &&
     [run.frames[run.from], run.last].every(({ steady }) => steady.every > 0) &&
     run.last.steady.acknowledged > run.frames[run.from].steady.acknowledged &&

@@ -42,6 +42,7 @@ export interface RequestFacts {
 
   // How a request was committed. `majority` is empty unless it matters which nodes made it.
   'committed-by': { request: Request; node: NodeId; majority: readonly NodeId[]; isJoint: boolean };
+  'each-committed': { requests: readonly Request[]; node: NodeId };
   inherited: { request: Request; node: NodeId };
   forwarded: { request: Request; node: NodeId; leader: NodeId };
   /** `entry` is set if no other sentence names the write. */

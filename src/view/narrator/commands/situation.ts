@@ -60,7 +60,8 @@ export function commandSentences(
 
 function groupKey(given: GivenCommand): string {
   const { command, frame } = given;
-  if (shapesNetwork(given)) return 'network';
+  // The result of a heal would hide the cut before it.
+  if (shapesNetwork(given)) return command.type === 'heal-all' ? command.type : 'network';
   if (command.type === 'request' && isPlainWrite(command.op)) return `put ${command.node}`;
   return GROUPED.has(command.type) ? command.type : `${frame}`;
 }
@@ -110,5 +111,5 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
 
 function isRequestToAbsentNode(command: Command, { nodes }: Frame): boolean {
   const node = command.type === 'request' ? nodeOf(nodes, command.node) : undefined;
-  return node !== undefined && node.health === 'down';
+  return node !== undefined && (node.health === 'down' || node.paused);
 }

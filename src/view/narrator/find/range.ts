@@ -51,7 +51,7 @@ export function hasRunningLeader({ frame }: Range): boolean {
   return frame.nodes.some((node) => isRunning(node) && node.state === 'StateLeader');
 }
 
-export function isServing({ run, to }: Range): boolean {
+export function isServing({ run, to }: Pick<Range, 'run' | 'to'>): boolean {
   return conditionsOf(run, to).periodAt(to).service === 'serving';
 }
 

@@ -181,7 +181,7 @@ const VARIANTS = {
   'timed-out': each('cause', ['cut', 'dropped', 'lost', 'held', 'late', 'behind-snapshot', 'slow-disk', 'clock-skew']),
   'learned-term': both('isTold'),
   'lost-quorum': both('isTold'),
-  'writes-go-on': [{ absences: [] }, {}],
+  'writes-go-on': [{ absences: [] }, { absences: [], wereStuck: true }, {}],
   'heard-nothing': both('isLatest'),
   'leader-stopped': both('isDiskFull'),
   'requests-dropped': [{ areAll: true }, { isPreVote: true }],

@@ -118,13 +118,16 @@ function ignoredRival({ run, from, to }: SceneScope, leader: NodeView, [node, an
   return undefined;
 }
 
-/** Explains why messages of the leader that the user has dropped, or that a newly lossy link has lost, started no election. */
+/** Explains why a brief silence of the leader, which the user has caused, started no election. */
 function harmlessDrop(scope: SceneScope, leader: NodeView): Reason {
   const { run, from, to, summary } = scope;
-  const isLossy = summary.faults.some(({ type, frame }) => type === 'loss' && frame > from);
-  const isOfUser = ({ flight: { lostBy } }: Loss): boolean => lostBy === 'dropped' || (isLossy && lostBy === 'chance');
+  const isLossy = summary.steady === undefined && summary.faults.some(({ type, frame }) => type === 'loss' && frame > from);
+  const isOver = summary.faults.length === 0 && !hasNewMargin(scope, leader);
+  const isOfUser = ({ flight: { lostBy } }: Loss): boolean =>
+    lostBy === 'dropped' || (lostBy === 'chance' ? isLossy : lostBy === 'cut' && isOver);
+  const wasPaused = isOver && summary.commands.some((step) => nodeOf(run.frame(step).nodes, leader.id)?.paused);
   const dropped = lossesBetween(run, from, to).filter((loss) => isOfUser(loss) && loss.flight.message.from === leader.id);
-  if (dropped.length === 0 || summary.campaigns.length > 0 || !isSound(scope)) return undefined;
+  if ((dropped.length === 0 && !wasPaused) || summary.campaigns.length > 0 || !isSound(scope)) return undefined;
   return twoSentences(rule('awaits-timeout'), [resentWrite(scope, leader, dropped)]);
 }
 

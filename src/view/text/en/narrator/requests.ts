@@ -92,6 +92,7 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
     const majorities = isJoint ? 'majorities of the old and of the new voters' : 'a majority';
     return `${ref.Node(node)} committed ${names.request(request)} once ${majorities}${ids.length === 0 ? '' : `, ${some(ids)},`} had stored it`;
   },
+  'each-committed': ({ node }) => `${ref.Node(node)} committed each of these writes once a majority had stored it`,
   inherited: ({ request, node }, names) =>
     `${ref.Node(node)} had ${names.request(request)} when it won, and committed it along with an entry of its own term`,
   forwarded: ({ request, node, leader }, names) => `${ref.Node(node)} forwarded ${names.request(request)} to ${ref.node(leader)}`,

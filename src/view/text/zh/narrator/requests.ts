@@ -81,6 +81,7 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
     tight(
       `${isJoint ? '新旧两组投票成员各自的' : ''}多数派${ids.length === 0 ? '' : `（${some(ids)}）`}存储了 ${names.request(request)} 之后，${ref.node(node)} 提交了它`,
     ),
+  'each-committed': ({ node }) => `每次写入被多数派存储之后，${ref.node(node)} 就提交了它`,
   inherited: ({ request, node }, names) => tight(`${ref.node(node)} 当选时已有 ${names.request(request)}，并随自己任期的条目一起提交了它`),
   forwarded: ({ request, node, leader }, names) => tight(`${ref.node(node)} 把 ${names.request(request)} 转发给了${ref.node(leader)}`),
   'copies-resent': ({ nodes, wereDropped, entry }, names) =>

@@ -41,7 +41,8 @@ export const TIME_CLAIMS_ZH: Clauses<TimeFacts> = {
     if (before !== undefined) return `一次写入的耗时从 ${duration(before)} 变为 ${duration(time)}${where(claim, names)}`;
     return `一次写入${isUnchanged ? '仍然耗时约' : '耗时'} ${duration(time)}${where(claim, names)}`;
   },
-  'writes-go-on': ({ absences }) => `${absences.length === 0 ? '' : `虽然少了${allAbsent(absences)}，`}持续写入照常进行`,
+  'writes-go-on': ({ absences, wereStuck }) =>
+    `${absences.length === 0 ? '' : `虽然少了${allAbsent(absences)}，`}持续写入${wereStuck ? '恢复了提交' : '照常进行'}`,
   outages: (claim, names) => {
     const { count, time, isOver } = claim;
     if (count === 0) return '没有发生服务中断';
