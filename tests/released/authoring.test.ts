@@ -5,7 +5,7 @@ import { ownText } from '#features/export/ui/own-text.ts';
 import { LESSON_DRAFT } from '#page/work/lesson-copies.ts';
 import { SAMPLE, sheetOf } from '#testkit/features/homework/core/homework';
 import { FakeStorage } from '#testkit/page/storage';
-import { placesAtLastScene } from '#testkit/ui/course/lesson/lesson-of-link';
+import { placesAtLastScene } from '#testkit/ui/course/lesson/from-run/lesson-of-link';
 import { withoutAnswers } from '#ui/course/lesson/without-answers.ts';
 import { golden, testFormats } from './released.testkit.ts';
 

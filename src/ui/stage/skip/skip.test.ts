@@ -1,7 +1,7 @@
 import '#testkit/page-features';
 import { expect, test, vi } from 'vitest';
 import { openTestSession } from '#testkit/session/session';
-import { NETWORKS } from '#testkit/ui/course/lesson/networks';
+import { NETWORKS } from '#testkit/ui/course/lesson/from-run/networks';
 import { replay } from '../../actions/time/scenes.ts';
 import { NARRATOR_PART } from '../../state/language/narrator.ts';
 import { followOwnScenes } from '../../state/scenes/own-scenes.ts';
