@@ -43,6 +43,8 @@ const COMPARISONS = [
   'paper-figure-8?versus=change+commit-any-term',
 ];
 
+const SITES_AND_CHARTS = ['three-sites', 'two-sites', 'distant-leader', 'rolling-restart', 'slow-leader-disk'];
+
 /** The addresses at which use begins. Consecutive seeds take them in turn. */
 const STARTS: readonly ((pick: Pick) => string)[] = [
   (pick) => `?layout=${pick(['learn', 'learn', 'lab', 'debug'])}#${pick(PRESETS).id}`,
@@ -55,6 +57,8 @@ const STARTS: readonly ((pick: Pick) => string)[] = [
   (pick) => `?layout=${pick(['learn', 'learn', 'lab'])}#${pick(COMPARISONS)}`,
   (pick) => ruleAddress(pick(RULE_CATALOGUE)),
   (pick) => `#learn?chapter=${pick(COURSE_CHAPTERS).id}`,
+  (pick) => `#${pick(SITES_AND_CHARTS)}`,
+  (pick) => `?embed=1&controls=step,scrub,play,act#${pick([...SITES_AND_CHARTS, ...COMPARISONS])}`,
 ];
 
 /** Opens a page in a new profile, and adds whatever it throws to `errors`. It opens no other window, and no dialog of the browser stays open. */
