@@ -240,7 +240,7 @@ test('an image and a file hold both runs', async ({ page }) => {
     await page.getByRole('dialog').getByRole('button', { name }).first().click();
     return readFileSync(await (await download).path(), 'utf8');
   };
-  expect(await saved(/SVG/)).toMatch(/An acknowledged write is lost.*commit by counting.*Raft/s);
+  expect(await saved(/SVG/)).toMatch(/an acknowledged write is lost.*commit by counting.*Raft/s);
   await chooseExport(page, 'file');
   expect(await saved(/^Save|^Download/)).toMatch(/^versus: brokenRules$/m);
 });
