@@ -189,7 +189,7 @@ export const COURSE_CHAPTERS: readonly Chapter[] = [
     parts: [
       section('find-leader'),
       section('linearizability'),
-      // On a phone, the usual height would cut the key under the logs.
+      // On a phone, the usual height leaves the client no room to count the waiting retry.
       { ...run('unit-retry'), stageHeight: 336 },
       section('serial-numbers'),
       run('unit-read', '11-reads'),

@@ -120,7 +120,10 @@ function laterCommands(run: NarratedRun, after: FrameNumber, outcome: FrameNumbe
     ),
   );
   const [first, ...others] = told;
-  return first === undefined || told.length > MOST_LATER_COMMANDS ? '' : text.screen.sentences([text.situation.next(first), ...others]);
+  if (first === undefined || told.length > MOST_LATER_COMMANDS) return '';
+  // Before the first election, the slide has nothing that the commands could follow.
+  const isFirst = run.frame(after).time === 0 && (run.ownCommands?.acts()[0]?.after ?? 0) >= after;
+  return text.screen.sentences([isFirst ? first : text.situation.next(first), ...others]);
 }
 
 function openStory(run: NarratedRun, outcome: FrameNumber, text: Catalogue): RowStory | undefined {
