@@ -29,13 +29,14 @@ export function play(source) {
   return { run, played, versus: read.file.versus, frames: world.frames };
 }
 
-/** Maps `Scene N`, `Slide at step N`, `Contrast` and the labels of a comparison's `Rows` to their words. */
+/** Maps `Scene N`, its `Commands N`, `Slide at step N`, `Contrast` and the labels of a comparison's `Rows` to their words. */
 export async function captionsOf({ run, played, versus }, text) {
   const head = run.ownCommands.head();
   const scenes = commandScenesOf(run).all();
   const captions = new Map();
   for (const scene of scenes) {
-    const [{ result }] = sceneRows(run, [scene], head, text);
+    const [{ commands, result }] = sceneRows(run, [scene], head, text);
+    captions.set(`Commands ${scene.position + 1}`, commands);
     captions.set(
       `Scene ${scene.position + 1}`,
       text.screen.sentences([result?.headline, result?.reason, result?.furtherNews].filter(Boolean)),

@@ -138,6 +138,7 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
       'situation.restart',
       'situation.down',
       'situation.cutOff',
+      'situation.apart',
     ].map((path) => [`sites.${path}`, { names: [['甲'], ['甲', '乙']] }]),
   ),
   'compare.sites': { counts: [[3, 2], []] },

@@ -153,6 +153,20 @@ export const TIME_CHECKS = {
     [run.frames[run.from], run.last].every(({ steady }) => steady.every > 0) &&
     run.last.steady.acknowledged > run.frames[run.from].steady.acknowledged &&
     serverAt(run, run.last) !== undefined,
+  'client-stalled': (run, { node, time }) =>
+    steadyRequests(run).some(({ call, step }) => {
+      const isEnd = ({ event }) => (event.type === 'call-timeout' || event.type === 'retry') && event.call === call;
+      const end = run.frames.find(isEnd);
+      const hasWaited = time === undefined ? run.calls.get(call).status === 'pending' : end?.time - run.frames[step].time === time;
+      const leader = run.leaders.findLast(({ won }) => won <= (end ?? run.last).number);
+      return run.frames[step].event.node === node && hasWaited && leader.node !== node;
+    }),
+  'own-disk-last': (run, { request, node, commit, time }) => {
+    const own = run.request(request);
+    const [{ step, entry }] = run.commitsOf(own);
+    const [start, end] = [run.frames[own.step].time, run.callOf(own).endedAt];
+    return run.node(node, step).durable.last.index < entry.index && run.frames[step].time - start === commit && end - start === time;
+  },
   'first-leader': (run, { time }) => run.frames.find((frame) => serverAt(run, frame)).time === time,
   'heartbeats-in-time': (run, { leader }) =>
     run.leader.id === leader && winsOf(run).length === 0 && run.campaigns.every(({ step }) => step <= run.from),

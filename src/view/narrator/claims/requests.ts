@@ -37,7 +37,7 @@ export interface RequestFacts {
   'won-without': { request: Request; node: NodeId };
   'steady-acknowledged': { count: number };
   /** It counts from the start of the run, because a scene can end long before the next one begins. */
-  'steady-total': { count: number };
+  'steady-total': { count: number; isOver?: boolean };
   'steady-discarded': { count: number };
 
   // How a request was committed. `majority` is empty unless it matters which nodes made it.

@@ -1,5 +1,6 @@
 import { type Command, type Frame, type FrameNumber, nodeOf, regionFrame, type SiteSetup, sitesAmong, wholeSites } from '#sim';
 import { commandName, onOneLine } from '../../log/cell-text.ts';
+import { changedSettings } from '../../network/link-change.ts';
 import { sidesOf } from '../../network/partition.ts';
 import { shapeParts } from '../../network/shape.ts';
 import { commandText } from '../../step/commands.ts';
@@ -8,13 +9,14 @@ import { isPlainWrite } from '../../step/entry-names.ts';
 import type { NarratedRun } from '../../step/run.ts';
 import type { Catalogue } from '../../text/catalogue.ts';
 import type { GivenCommand } from '../range/command-scenes.ts';
+import { joinedSide } from './joined-side.ts';
 import { siteActionOf } from './site-action.ts';
 
 type Group = [GivenCommand, ...GivenCommand[]];
 
 const SHAPES_NETWORK: ReadonlySet<Command['type']> = new Set(['cut', 'heal', 'partition', 'topology', 'heal-all'] as const);
 /** Consecutive commands of these types share a sentence. */
-const GROUPED: ReadonlySet<Command['type']> = new Set(['crash', 'restart', 'pause', 'resume', 'drop'] as const);
+const GROUPED: ReadonlySet<Command['type']> = new Set(['crash', 'restart', 'pause', 'resume', 'drop', 'add-machine'] as const);
 const MOST_SENTENCES = 4;
 
 export const shapesNetwork = ({ command }: GivenCommand): boolean => SHAPES_NETWORK.has(command.type);
@@ -36,6 +38,8 @@ export function networkSentences(frame: Frame, setup: SiteSetup, text: Catalogue
   const sides = sidesOf(frame.nodes.length, frame.links).toSorted((a, b) => a.length - b.length);
   if (sides.length < 2) return [];
   if (sides.length > 2) return [words.sides(sides.length)];
+  const apart = twoSitesApart(frame, setup, text);
+  if (apart !== undefined) return [apart];
   const names = wholeSites(sitesAmong(setup, frame.nodes.length), sides[0] ?? []);
   return [names ? text.sites.situation.cutOff(names) : words.cutOff(sides[0] ?? [])];
 }
@@ -50,7 +54,7 @@ export function commandSentences(
   const groups: Group[] = [];
   for (const given of commands) {
     const group = groups.at(-1);
-    if (group !== undefined && groupKey(group[0]) === groupKey(given)) group.push(given);
+    if (group !== undefined && groupKey(run, group[0]) === groupKey(run, given)) group.push(given);
     else groups.push([given]);
   }
   const told = groups.slice(0, most).flatMap((group) => groupSentences(run, group, text));
@@ -58,20 +62,44 @@ export function commandSentences(
   return untold > 0 ? [...told, text.situation.more(untold)] : told;
 }
 
-function groupKey(given: GivenCommand): string {
+function groupKey(run: NarratedRun, given: GivenCommand): string {
   const { command, frame } = given;
   // The result of a heal would hide the cut before it.
   if (shapesNetwork(given)) return command.type === 'heal-all' ? command.type : 'network';
   if (command.type === 'request' && isPlainWrite(command.op)) return `put ${command.node}`;
+  const { facts, time } = run.frame(frame);
+  const campaigns = facts.some(({ type }) => type === 'BecameCandidate' || type === 'BecamePreCandidate');
+  if (command.type === 'campaign' && campaigns) return `campaign ${time}`;
   return GROUPED.has(command.type) ? command.type : `${frame}`;
 }
 
 function groupSentences(run: NarratedRun, group: Group, text: Catalogue): readonly string[] {
+  const ofLinks = shapesNetwork(group[0]) ? linksSentence(run, group, text) : undefined;
+  if (ofLinks !== undefined) return [ofLinks];
   const action = siteActionOf(run, group);
   if (action !== undefined) return [text.sites.situation[action.verb === 'isolate' ? 'cutOff' : action.verb](action.names)];
   if (!shapesNetwork(group[0])) return [groupSentence(run, group, text)];
   const sentences = networkSentences(run.frame(afterBoots(run, (group.at(-1) ?? group[0]).frame)), run.setup(), text);
   return sentences.length > 0 ? sentences : [text.situation.healed];
+}
+
+/** Returns undefined if the resulting network tells best what the commands have done. */
+function linksSentence(run: NarratedRun, group: Group, text: Catalogue): string | undefined {
+  const [{ command, frame }] = group;
+  const [before, after] = [frame - 1, (group.at(-1) ?? group[0]).frame].map((step) => run.frame(step)) as [Frame, Frame];
+  if (group.length === 1 && command.type === 'cut' && command.both && after.nodes.length > 2 && !before.links.some(({ cut }) => cut))
+    return text.situation.linkCut(Math.min(command.from, command.to), Math.max(command.from, command.to));
+  const joined = joinedSide(before, after);
+  return joined === undefined ? twoSitesApart(after, run.setup(), text) : text.situation.joined(joined);
+}
+
+/** Neither of two sites is cut off from "the others". */
+function twoSitesApart({ nodes, links }: Frame, setup: SiteSetup, text: Catalogue): string | undefined {
+  const sites = sitesAmong(setup, nodes.length);
+  const sides = sites.length === 2 ? sidesOf(nodes.length, links) : [];
+  const names = sides.flatMap((side) => wholeSites(sites, side) ?? []);
+  const isClean = links.filter(({ cut }) => cut).length === 2 * (sides[0]?.length ?? 0) * (sides[1]?.length ?? 0);
+  return sides.length === 2 && names.length === 2 && isClean ? text.sites.situation.apart(names) : undefined;
 }
 
 function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string {
@@ -102,6 +130,13 @@ function groupSentence(run: NarratedRun, group: Group, text: Catalogue): string 
     case 'pause':
     case 'resume':
       return words.atNodes[command.type](ids);
+    case 'add-machine':
+      return group.length > 1 ? words.atNodes.start(group.map((each) => run.frame(each.frame).nodes.length)) : ordinary();
+    case 'link': {
+      const { type, from, to, both, latency, ...others } = changedSettings(command, before, run.setup());
+      const isAlone = latency !== undefined && Object.values(others).every((setting) => setting === undefined);
+      return isAlone ? words.latency(both ? Math.min(from, to) : from, both ? Math.max(from, to) : to, both, latency) : ordinary();
+    }
     case 'drop':
       return group.length > 1 ? words.dropped(group.length) : ordinary();
     default:

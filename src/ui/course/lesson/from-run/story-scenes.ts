@@ -63,7 +63,7 @@ function consequenceScene(run: NarratedRun, story: RowStory, text: Catalogue): B
 
 function isNamedByResult(command: Command): boolean {
   if (command.type === 'conf-change') return command.changes.length === 1;
-  return command.type === 'snapshot' || (command.type === 'request' && isPlainWrite(command.op));
+  return command.type === 'snapshot' || command.type === 'lose-disk' || (command.type === 'request' && isPlainWrite(command.op));
 }
 
 function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, hasSetUp: boolean, text: Catalogue): Bookmark {
@@ -73,7 +73,9 @@ function outcomeScene(run: NarratedRun, { row, end, given, later }: RowStory, ha
   const told = areNamed ? [] : commandSentences(run, untold, text);
   const commands =
     hasSetUp && result !== undefined ? told.map((sentence, at) => (at === 0 ? text.situation.later(sentence) : sentence)) : told;
-  const heading = result && headingOf(result);
+  // A note that held only the command would put the cause after its effect.
+  const isBare = !hasSetUp && told.length === 1 && fitsHeading(told[0] ?? '') && (result?.reason ?? result?.furtherNews) === undefined;
+  const heading = result && !isBare ? headingOf(result) : undefined;
   // Without a heading of its own, the slide is headed by its first command.
   const fallback = !hasSetUp && fitsHeading(told[0] ?? '') ? [] : [text.situation[result ? 'result' : 'situation']];
   const [name = '', ...rest] = heading ? [heading[0], ...commands, ...heading.slice(1)] : [...fallback, ...commands, result?.headline];

@@ -178,9 +178,12 @@ function droppedRequests({ run, from }: SceneScope, winner: Leadership): Candida
   return dropped && { type: 'requests-dropped', ...dropped };
 }
 
+/** A step-down after the win merely follows from it, unless CheckQuorum has brought it about. */
 function stepDownBeforeWin(scope: SceneScope, predecessor: Leadership | undefined, winner: Leadership): Candidate {
   const ended = predecessor?.end?.frame ?? 0;
-  return predecessor !== undefined && ended > scope.from && ended < winner.frame ? stepDown(scope, predecessor) : undefined;
+  return predecessor !== undefined && ended > scope.from && (ended < winner.frame || predecessor.end?.cause === 'no-quorum')
+    ? stepDown(scope, predecessor)
+    : undefined;
 }
 
 function powerFailure({ run, to, survivor }: SceneScope): Candidate {

@@ -23,6 +23,7 @@ export const SITES_EN = {
     crash: sentence('crashes', 'crash'),
     restart: sentence('restarts', 'restart'),
     down: sentence('is down', 'are down'),
+    apart: (names: Names): string => `Sites ${list(names)} cannot reach each other.`,
     cutOff: sentence('is cut off from the others', 'are cut off from the others'),
   },
   invitation: {

@@ -8,7 +8,7 @@ import { some } from '../reasons.ts';
 import { ENDS, winCount } from './leaders.ts';
 
 function ending(end: LeadershipEnd): string {
-  if (end.cause === 'transfer') return 'handed over its leadership';
+  if (end.cause === 'transfer') return 'transferred its leadership';
   return end.cause === 'removed' ? 'stepped down as it was no longer a voter' : ENDS[end.cause](end);
 }
 

@@ -85,7 +85,10 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   'won-without': ({ request, node }, names) =>
     `${ref.Node(node)} won without the acknowledged ${names.request(request).replace(/^the /, '')}`,
   'steady-acknowledged': ({ count }) => `${wereCounted(count, 'steady write')} acknowledged`,
-  'steady-total': ({ count }) => `${plural(count, 'steady write')} ${count === 1 ? 'has' : 'have'} been acknowledged so far`,
+  'steady-total': ({ count, isOver }) =>
+    isOver
+      ? `In all, ${wereCounted(count, 'steady write')} acknowledged`
+      : `${plural(count, 'steady write')} ${count === 1 ? 'has' : 'have'} been acknowledged so far`,
   'steady-discarded': ({ count }) => `${wereCounted(count, 'uncommitted write')} discarded`,
 
   'committed-by': ({ request, node, majority: ids, isJoint }, names) => {
@@ -135,6 +138,7 @@ export const REQUESTS_EN: Clauses<RequestFacts> = {
   'refused-because': ({ requests, cause, naming }, names) => {
     const verdict = cause.reason === 'paused' ? 'unsent' : requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
     if (naming === 'names') return `${verdictOn(requests, verdict, names)} because ${refusal(cause)}`;
+    if (naming === 'only' && verdict === 'transfer-failed') return `It failed because ${refusal(cause)}`;
     const noun = { only: 'request', write: 'write', read: 'read', change: 'membership change', transfer: 'transfer' }[naming];
     const outcome = verdict === 'unsent' ? verb(requests, 'was not sent', 'were not sent') : 'failed';
     return `The ${noun}${verb(requests, '', 's')} ${outcome} because ${refusal(cause)}`;

@@ -18,6 +18,7 @@ export const SITES_ZH: Words<typeof SITES_EN> = {
     crash: (names) => `${sites(names)} 宕机。`,
     restart: (names) => `${sites(names)} 重启。`,
     down: (names) => `${sites(names)} 已宕机。`,
+    apart: (names) => `${sites(names)} 之间无法互通。`,
     cutOff: (names) => `${sites(names)} 与其他站点断开。`,
   },
   invitation: {

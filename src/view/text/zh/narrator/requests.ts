@@ -74,7 +74,7 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'write-lost': ({ request, isAcknowledged }, names) => `${isAcknowledged ? '已确认' : '已提交'}的写入丢失了：${names.request(request)}`,
   'won-without': ({ request, node }, names) => tight(`${ref.node(node)} 缺少已确认的 ${names.request(request)}，却当选了`),
   'steady-acknowledged': ({ count }) => `${count} 次持续写入已确认`,
-  'steady-total': ({ count }) => `到目前为止，已有 ${count} 次持续写入得到确认`,
+  'steady-total': ({ count, isOver }) => `${isOver ? '总共' : '到目前为止，已'}有 ${count} 次持续写入得到确认`,
   'steady-discarded': ({ count }) => `${count} 次未提交的写入已被丢弃`,
 
   'committed-by': ({ request, node, majority: ids, isJoint }, names) =>
@@ -121,6 +121,7 @@ export const REQUESTS_ZH: Clauses<RequestFacts> = {
   'refused-because': ({ requests, cause, naming }, names) => {
     const verdict = cause.reason === 'paused' ? 'unsent' : requests[0]?.kind.type === 'transfer' ? 'transfer-failed' : 'refused';
     if (naming === 'names') return `${verdictOn(requests, verdict, names)}，因为${refusal(cause)}`;
+    if (naming === 'only' && verdict === 'transfer-failed') return `失败的原因是${refusal(cause)}`;
     return `${{ only: '请求', write: '写入', read: '读取', change: '成员变更', transfer: '转移' }[naming]}${verdict === 'unsent' ? VERDICTS.unsent : '失败'}，因为${refusal(cause)}`;
   },
 

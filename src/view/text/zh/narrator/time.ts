@@ -48,6 +48,12 @@ export const TIME_CLAIMS_ZH: Clauses<TimeFacts> = {
     if (count === 0) return '没有发生服务中断';
     return `${count === 1 ? '' : `${count} 次`}服务中断${count === 1 ? '' : '共'}${isOver ? '持续了' : '已持续'} ${duration(time)}${where(claim, names)}`;
   },
+  'client-stalled': ({ node, time }) =>
+    time === undefined
+      ? `持续写入的客户端仍在等待旧领导者${ref.node(node)}`
+      : `持续写入的客户端等了旧领导者${ref.node(node)} ${duration(time)} 才放弃`,
+  'own-disk-last': ({ node, commit, time }) =>
+    `提交用了 ${duration(commit)}，但响应要等${ref.node(node)} 自己刷盘，在 ${duration(time)} 后才到达`,
   'first-leader': ({ time }) => `第一个领导者在 ${duration(time)} 后当选`,
   'heartbeats-in-time': ({ leader }) => `${ref.node(leader)} 的心跳依然能在跟随者超时之前到达，因此没有发生选举`,
   'slow-voters': ({ nodes, areNeeded }) =>

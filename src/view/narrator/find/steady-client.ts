@@ -1,0 +1,23 @@
+/** Finds a steady client that waits for a replaced leader, and so feels far more than the cluster's outage. */
+import { type ClientCall, type Frame, isRunning, isSteadyWrite, leaderOf } from '#sim';
+import type { Candidate } from '../claims/claim.ts';
+import type { Range } from './range.ts';
+
+export function stalledClient({ run, scene, from, to, frame, summary, previousStep = from }: Range): Candidate {
+  if (scene === undefined || summary.steady === undefined) return undefined;
+  const stalledIn = (then: Frame): ClientCall | undefined => {
+    const leader = leaderOf(then);
+    const isStalled = ({ status, attempts, node, askedIn }: ClientCall): boolean =>
+      status === 'pending' && attempts === 1 && node !== leader?.id && isSteadyWrite(run.frame(askedIn));
+    return isRunning(leader) ? then.calls.find(isStalled) : undefined;
+  };
+  const traits = { type: 'client-stalled', covers: ['stall'], isPoint: true } as const;
+  for (let step = to; step > previousStep; step -= 1) {
+    const { event, time } = run.frame(step);
+    if (event.type !== 'call-timeout' && event.type !== 'retry') continue;
+    const call = stalledIn(run.frame(step - 1));
+    if (call?.call === event.call) return { ...traits, node: call.node, time: time - call.askedAt };
+  }
+  const call = stalledIn(frame);
+  return call && { ...traits, node: call.node, time: undefined };
+}
