@@ -50,7 +50,10 @@ export const CONDITIONS_EN = {
   raft: 'with correct Raft',
   changedRule: 'with the changed rule',
   namedRule: (rule: string): string => `with the rule “${rule}”`,
-  all: (conditions: readonly string[]): string => listed(conditions),
+  all: (conditions: readonly string[]): string =>
+    listed(
+      conditions.map((each, at) => (at > 0 && conditions.every((one) => one.startsWith('with ')) ? each.slice('with '.length) : each)),
+    ),
   stated: (condition: string, sentence: string): string => `${capitalized(condition)}, ${lowered(sentence)}`,
   bothRuns: (first: string, second: string): string => `The cluster runs twice: once ${first}, and once ${second}.`,
   omitted: (command: string): string => `The second run leaves out “${command}”.`,

@@ -12,6 +12,7 @@ import type { Role } from '../claims/roles.ts';
 import { catchUp, followerPart, overwrote, pastLag, presentLag } from './followers.ts';
 import { largestGroup, notesClaim } from './notes.ts';
 import { isServing, type Range } from './range.ts';
+import { tooFewCopies } from './reasons/writes.ts';
 import { historyOf, served } from './request-history.ts';
 import { asksTheSame, type RequestPair } from './request-pairs.ts';
 import { resultOf } from './requests.ts';
@@ -130,14 +131,18 @@ export function requestContrasts(ranges: Pair<Range>, requests: readonly Request
   const ranked = requests.toReversed().sort((a, b) => isStale(b) - isStale(a));
   return ranked.flatMap(([ours, theirs]): readonly Contrast[] => {
     if (ours === undefined || theirs === undefined) return [];
-    const claims = mapPair([ours, theirs], (fate, side): readonly Claim[] => {
-      const isOnlyRefused = fate.refused !== undefined && (side === 0 ? theirs : ours).refused === undefined;
-      const result = resultOf(ranges[side], fate);
-      const hasReason = isOnlyRefused && result.type === 'verdict' && result.verdict === 'refused';
-      return [hasReason ? { type: 'refused-because', requests: [fate], cause: fate.refused, naming: 'names' } : result];
-    });
+    const claims = mapPair([ours, theirs], (fate, side) => explainedResult(ranges[side], fate, side === 0 ? theirs : ours));
     return [{ role: 'other-verdict', side: ours.answered?.isStale ? 0 : 1, claims }];
   });
+}
+
+/** A failure gets its reason only if the other run does not share it, so that a reason alone is no contrast. */
+function explainedResult(range: Range, fate: RequestFate, other: RequestFate): readonly Claim[] {
+  const result = resultOf(range, fate);
+  const verdict = result.type === 'verdict' ? result.verdict : undefined;
+  if (verdict === 'refused' && fate.refused !== undefined && other.refused === undefined)
+    return [{ type: 'refused-because', requests: [fate], cause: fate.refused, naming: 'names' }];
+  return found(result, verdict === 'uncommitted' && other.committed !== undefined && tooFewCopies(range, fate));
 }
 
 /** States the first leadership that only one run has, or that ended differently. Which node wins, and in which term, is chance. */

@@ -76,7 +76,7 @@ function differenceSentence(open: OpenComparison, text: Catalogue): string {
     : words.bothRuns(...sideConditions(open, text));
 }
 
-/** Where both runs get the same commands, the set-up is that of the first open question. Otherwise it stands where their commands part. */
+/** Where both runs get the same commands, the set-up is that of one of their scenes. Otherwise it stands where their commands part. */
 function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): readonly Bookmark[] {
   const [session, second] = open.comparison.sessions;
   const scenario = session.scenario();
@@ -129,7 +129,11 @@ function laterCommands(run: NarratedRun, after: FrameNumber, outcome: FrameNumbe
 function openStory(run: NarratedRun, outcome: FrameNumber, text: Catalogue): RowStory | undefined {
   const stories = sceneRows(run, commandScenesOf(run)?.all() ?? [], outcome, text).map((row) => rowStory(run, row, outcome));
   const possible = stories.filter(({ setUp, isPreparation }, at) => setUp !== undefined && !(isPreparation && at < stories.length - 1));
-  return possible.find(({ isOpen }) => isOpen) ?? possible.at(-1);
+  const open = possible.find(({ isOpen }) => isOpen) ?? possible.at(-1);
+  // The result may be about any request, so the slide begins at an earlier one if it can still name all later commands.
+  const earlier = stories.slice(0, open === undefined ? 0 : stories.indexOf(open));
+  const asking = earlier.filter(({ given }) => given.some(({ command }) => command.type === 'request'));
+  return asking.find(({ setUp }) => setUp !== undefined && laterCommands(run, setUp, outcome, text) !== '') ?? open;
 }
 
 function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): SlideText {
@@ -165,7 +169,8 @@ function briefHeading({ contrast, hasViolation, sharedHeadline }: ComparedOutcom
 function withEndings(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
   const outcome = outcomesAt(open, frames, text);
   const { contrast, headlines, hasViolation } = outcome;
-  if (contrast === undefined || outcome.remark !== undefined) return outcome;
+  // The ending would only repeat the fate of a request.
+  if (contrast === undefined || contrast.role === 'other-verdict' || outcome.remark !== undefined) return outcome;
   const terms = mapPair(open.comparison.sessions, (session, side) => highestTerm(session.frame(frames[side])));
   const sentences = mapPair(contrast.sentences, (sentence, side) => {
     const hasMoreToSay = hasViolation[side === 0 ? 1 : 0] || terms[side] - Math.min(...terms) >= REPETITION.terms;
