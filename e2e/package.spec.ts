@@ -71,7 +71,10 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
 }
 
 test('the package has every picture of the manual', () => {
-  expect(readdirSync(installed('docs/pictures'))).toEqual(readdirSync(join(ROOT, 'docs/pictures')));
+  // Only the repository's README shows the animation.
+  const stills = readdirSync(join(ROOT, 'docs/pictures')).filter((name) => !name.endsWith('.gif'));
+  expect(readdirSync(installed('docs/pictures'))).toEqual(stills);
+  expect(textsIn(installed('docs'), '.md').join()).not.toContain('.gif)');
   const shown = textsIn(installed('dist/manual'), '.html').flatMap((html) => html.match(/(?<=<img src=")[^"]+/g) ?? []);
   expect(shown).not.toEqual([]);
   expect(readdirSync(installed('dist/manual'))).toEqual(expect.arrayContaining(shown));
