@@ -128,7 +128,7 @@ test('a write to a cut-off leader stays there, and shows the effect of CheckQuor
   expect(redirected).toEqual([]);
   expect(stated).toEqual([
     expect.stringMatching(/not committed/),
-    expect.stringMatching(/^x=1 was refused because node \d (knew no|was not the) leader/),
+    'Node 1 stepped down without a quorum. x=1 was refused because node 1 knew no leader.',
   ]);
 });
 

@@ -252,3 +252,22 @@ test('a client that will still retry is said to wait', async () => {
   const step = steps.find((each) => played.runs[0].frame(each).nodes[1]?.pairs.get('x') === 'a');
   expect(compareOutcomes(played, [step, step], EN).headlines[0].text).toBe('x+=a is committed, but the client is still waiting.');
 });
+
+const BEFORE_RESPONSE = [
+  'when agreed: put x = 1 at 1',
+  'when nodes[2].durable == nodes[1].last and nodes[3].durable == nodes[1].last: crash 1',
+];
+
+test.each([
+  [BEFORE_RESPONSE, 'clientRetries 3', 'x=1 is committed and acknowledged.'],
+  [[...BEFORE_RESPONSE, 'after 1s: get x at leader'], 'algorithm paper', 'x=1 was committed only together with the read of x.'],
+  [['at 190ms: put x = 1 at 1'], 'latency 20ms', 'x=1 arrived before the first leader was elected.'],
+])('the contrast of %j and %s is true', async (steps, change, sentence) => {
+  expect(contrastOf(await checkedComparison(fileOf(THREE, steps), change))[1]).toBe(sentence);
+});
+
+test('a request that is merely under way is not called uncommitted', async () => {
+  const { played } = await compare(fileOf(THREE, [`at 400ms: ${WRITE}`]), 'brokenRules M01');
+  const frames = played.second.firstCommands.map((frame) => frame + 1);
+  expect(compareOutcomes(played, frames, EN).headlines.map(({ text }) => text)).toEqual(Array(2).fill(expect.stringMatching(/^Node 1 /)));
+});

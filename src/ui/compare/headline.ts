@@ -2,7 +2,7 @@
 
 import type { Route } from '#page/route.ts';
 import type { CatalogueRule } from '#scenario';
-import { mapPair } from '#sim';
+import { mapPair, type Pair } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import type { Catalogue } from '#view/text';
 import { COURSE_WORDS } from '#view/text';
@@ -55,7 +55,8 @@ export function ruleHeadline(rule: CatalogueRule, story: Partial<StoryPosition> 
 }
 
 /** Returns undefined if the runs differ at most in details. */
-export function contrastHeadline(open: OpenComparison, { contrast, remark }: ComparedOutcome, text: Catalogue): Headline | undefined {
+export function contrastHeadline(open: OpenComparison, outcome: ComparedOutcome, text: Catalogue): Headline | undefined {
+  const { contrast, remark } = outcome;
   const conditions = sideConditions(open, text);
   const { stated } = CONDITIONS[text.language];
   const obstacle = remark?.type === 'inconclusive' ? remark : undefined;
@@ -63,21 +64,38 @@ export function contrastHeadline(open: OpenComparison, { contrast, remark }: Com
   if (obstacle?.lateSide !== undefined)
     return { text: stated(conditions[obstacle.lateSide], text.compare.lateElection.result), detail: obstacle.reason, advice };
   if (contrast === undefined) return obstacle && { text: obstacle.text, detail: obstacle.reason, advice };
-  const { side, sentences } = contrast;
-  const told = mapPair(sentences, (sentence, own) => stated(conditions[own], sentence.text));
-  return { text: told[side], detail: text.screen.sentences([told[side === 0 ? 1 : 0], ...(obstacle ? [obstacle.caveat] : [])]), advice };
+  const { side } = contrast;
+  const told = statedContrast(contrast, conditions, text);
+  const [headline = '', ...rest] = told[side];
+  return {
+    text: headline,
+    detail: text.screen.sentences([...rest, ...told[side === 0 ? 1 : 0], ...caveatsOf(open, outcome, text)]),
+    advice,
+  };
 }
 
-/** One run cannot show that a change is safe, so equal outcomes say only that. */
-export function outcomeHeadline(open: OpenComparison, outcome: ComparedOutcome, text: Catalogue): Headline {
-  const { compare: words, screen } = text;
-  const { comparison } = open;
-  const headline = contrastHeadline(open, outcome, text);
-  if (headline === undefined) return { text: outcome.remark?.text ?? '', detail: outcome.differs ? words.seeSummaries : '' };
+/** Returns the sentences of each run, of which the first begins with the run's condition. */
+export function statedContrast(
+  { parts }: NonNullable<ComparedOutcome['contrast']>,
+  conditions: Pair<string>,
+  { language }: Catalogue,
+): Pair<readonly string[]> {
+  return mapPair(parts, ([first = '', ...rest], side) => [CONDITIONS[language].stated(conditions[side], first), ...rest]);
+}
+
+/** Returns the sentences that limit a contrast. */
+export function caveatsOf({ comparison }: OpenComparison, { remark, hasViolation }: ComparedOutcome, text: Catalogue): readonly string[] {
   const [first, second] = [comparison.sessions[0].setup(), comparison.sessions[1].setup()];
   const sharesRule =
     first.brokenRules.some((id) => second.brokenRules.includes(id)) || (first.change !== undefined && first.change === second.change);
   // A violation on one side must not be blamed on the compared option alone.
-  const isShared = sharesRule && outcome.contrast !== undefined && outcome.hasViolation.includes(true);
-  return isShared ? { ...headline, detail: screen.sentences([headline.detail, words.sameRule]) } : headline;
+  const ofRule = sharesRule && hasViolation.includes(true) ? [text.compare.sameRule] : [];
+  return [...(remark?.type === 'inconclusive' ? [remark.caveat] : []), ...ofRule];
+}
+
+/** One run cannot show that a change is safe, so equal outcomes say only that. */
+export function outcomeHeadline(open: OpenComparison, outcome: ComparedOutcome, text: Catalogue): Headline {
+  return (
+    contrastHeadline(open, outcome, text) ?? { text: outcome.remark?.text ?? '', detail: outcome.differs ? text.compare.seeSummaries : '' }
+  );
 }

@@ -32,6 +32,7 @@ const isNotHandedOver = (run, request) => hasTwin(run, request) || !isHandedOver
 
 const VERDICTS = {
   committed: (run, request) => isCommitted(run, request) && !isMismatch(run, request),
+  acknowledged: (run, request) => isCommitted(run, request) && run.callOf(request)?.result?.ok === true,
   awaited: (run, request) => isCommitted(run, request) && (statusOf(run, request) === 'pending' || run.willRetry(request)),
   unconfirmed: (run, request) =>
     isCommitted(run, request) && run.callOf(request)?.result === undefined && statusOf(run, request) !== 'pending',
@@ -261,6 +262,11 @@ export const REQUEST_CHECKS = {
     (run, request, { hadGivenUp }) =>
       VERDICTS.unanswered(run, request) && (!hadGivenUp || run.callOf(request).endedAt <= run.frames[run.commitsOf(request)[0].step].time),
   ),
+  'too-early': ofRequest((run, request) => isRefused(run, request) && request.step < run.leaders[0].won),
+  'commit-order': ofRequest((run, request, { later, hasWaited }) => {
+    const [{ step }] = run.commitsOf(request);
+    return hasWaited ? run.commitsOf(run.request(later))[0].step === step : step < run.request(later).step;
+  }),
   'client-waits': ofRequest(VERDICTS.waiting),
 
   'too-few-copies': ofEntries((run, request, { copies }) =>

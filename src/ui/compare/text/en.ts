@@ -57,6 +57,6 @@ export const CONDITIONS_EN = {
   stated: (condition: string, sentence: string): string => `${capitalized(condition)}, ${lowered(sentence)}`,
   bothRuns: (first: string, second: string): string => `The cluster runs twice: once ${first}, and once ${second}.`,
   omitted: (command: string): string => `The second run leaves out “${command}”.`,
-  effect: (condition: string): string => `What changes ${condition}`,
+  inRun: (isSecond: boolean, sentence: string): string => `In the ${isSecond ? 'second' : 'first'} run, ${lowered(sentence)}`,
   lessonTitle: (condition: string): string => `What changes ${condition}?`,
 };

@@ -51,6 +51,6 @@ export const CONDITIONS_ZH: Words<typeof CONDITIONS_EN> = {
   stated: (condition, sentence) => `${when(condition)}，${sentence}`,
   bothRuns: (first, second) => `集群运行两次：一次${first}，一次${second}。`,
   omitted: (command) => `第二次运行不执行“${command}”。`,
-  effect: (condition) => `${when(condition)}的变化`,
+  inRun: (isSecond, sentence) => `在第${isSecond ? '二' : '一'}次运行中，${sentence}`,
   lessonTitle: (condition) => `${when(condition)}，会有什么不同？`,
 };

@@ -19,6 +19,10 @@ export interface ComparisonFacts {
   'no-snapshot': { nodes: readonly NodeId[] };
   'committed-entry': { index: Index; term: Term };
   value: { key: string; value: string | undefined };
+  /** The request was refused before the run had elected its first leader. */
+  'too-early': { request: Request };
+  /** `hasWaited`: the write was committed only together with the `later` request. Otherwise it was committed before that came. */
+  'commit-order': { request: Request; later: Request; hasWaited: boolean };
   /** `request` is one of the other run. */
   'not-requested': { request: Request; isRepeat: boolean };
 }

@@ -27,6 +27,7 @@ const SAID: Readonly<Record<string, (fact: never) => unknown>> = {
   instance: nothing,
   subject: nothing,
   request: askedBy,
+  later: askedBy,
   requests: (requests: readonly Request[]) => requests.map(askedBy),
   write: (write: Request | Entry) => ('kind' in write ? askedBy(write) : operationOf(write)),
   entry: operationOf,

@@ -14,7 +14,7 @@ export type Which = { readonly node: NodeId } | { readonly position: number; rea
 
 /** `doomed`: it is not committed, and never can be. `unconfirmed`: it is committed, but its client got no response. `awaited`: that client still waits. */
 export type Verdict =
-  | ('committed' | 'awaited' | 'unconfirmed' | 'uncommitted' | 'doomed' | 'discarded' | 'refused' | 'unsent' | 'mismatch')
+  | ('committed' | 'acknowledged' | 'awaited' | 'unconfirmed' | 'uncommitted' | 'doomed' | 'discarded' | 'refused' | 'unsent' | 'mismatch')
   | ('waiting' | 'unanswered')
   | ('transferred' | 'transferring' | 'transfer-failed');
 

@@ -12,7 +12,6 @@ import type { Role } from '../claims/roles.ts';
 import { catchUp, followerPart, overwrote, pastLag, presentLag } from './followers.ts';
 import { largestGroup, notesClaim } from './notes.ts';
 import { isServing, type Range } from './range.ts';
-import { tooFewCopies } from './reasons/writes.ts';
 import { historyOf, served } from './request-history.ts';
 import { asksTheSame, type RequestPair } from './request-pairs.ts';
 import { resultOf } from './requests.ts';
@@ -76,11 +75,12 @@ const CLAIMS: Readonly<Record<Aspect, (scope: Scope) => Claim>> = {
     const cutOff = concerned.filter((node) => worstLag(node) > WRITES_UNDER_WAY);
     return cutOff.length > 0 ? behind(scope, cutOff) : { type: 'kept-up', nodes: idsOf(concerned) };
   },
-  snapshot: ({ concerned }) => {
+  snapshot: ({ concerned, range }) => {
     const installers = idsOf(concerned.filter(({ hasInstalledSnapshot }) => hasInstalledSnapshot));
-    return installers.length === 0
-      ? { type: 'no-snapshot', nodes: idsOf(concerned) }
-      : { type: 'installed', parts: installers.map(followerPart) };
+    if (installers.length > 0) return { type: 'installed', parts: installers.map(followerPart) };
+    const hasCaughtUp = (id: number): boolean => range.summary.returns.findLast(({ node }) => node === id)?.catchUp === 'entries';
+    const nodes = idsOf(concerned);
+    return nodes.every(hasCaughtUp) ? catchUp('entries', nodes) : { type: 'no-snapshot', nodes };
   },
   commit: ({ own }) => ({ type: 'committed-up-to', index: own.commit }),
   values: ({ accounts, own }) => {
@@ -123,26 +123,6 @@ export function violationContrasts(ranges: Pair<Range>, headlines: Pair<readonly
     violated[side] ? headline : [{ type: 'any-violation', isViolated: false }],
   );
   return [{ role: 'other-violation', side: violated[1] ? 1 : 0, claims, isHeadline: true }];
-}
-
-/** A stale read comes first, and then the latest request. */
-export function requestContrasts(ranges: Pair<Range>, requests: readonly RequestPair[]): readonly Contrast[] {
-  const isStale = (pair: RequestPair): number => Number(pair.some((fate) => fate?.answered?.isStale));
-  const ranked = requests.toReversed().sort((a, b) => isStale(b) - isStale(a));
-  return ranked.flatMap(([ours, theirs]): readonly Contrast[] => {
-    if (ours === undefined || theirs === undefined) return [];
-    const claims = mapPair([ours, theirs], (fate, side) => explainedResult(ranges[side], fate, side === 0 ? theirs : ours));
-    return [{ role: 'other-verdict', side: ours.answered?.isStale ? 0 : 1, claims }];
-  });
-}
-
-/** A failure gets its reason only if the other run does not share it, so that a reason alone is no contrast. */
-function explainedResult(range: Range, fate: RequestFate, other: RequestFate): readonly Claim[] {
-  const result = resultOf(range, fate);
-  const verdict = result.type === 'verdict' ? result.verdict : undefined;
-  if (verdict === 'refused' && fate.refused !== undefined && other.refused === undefined)
-    return [{ type: 'refused-because', requests: [fate], cause: fate.refused, naming: 'names' }];
-  return found(result, verdict === 'uncommitted' && other.committed !== undefined && tooFewCopies(range, fate));
 }
 
 /** States the first leadership that only one run has, or that ended differently. Which node wins, and in which term, is chance. */

@@ -38,6 +38,8 @@ interface ContrastText {
   /** If both runs state a time: the second run's sentence without its parts, and the time of the first. */
   readonly times: { readonly second: Sentence; readonly first: VirtualTime } | undefined;
   readonly sentences: Pair<Sentence>;
+  /** The same text, sentence by sentence. */
+  readonly parts: Pair<readonly string[]>;
   /** Whether a run's sentence says the same as its headline. */
   readonly isHeadline: Pair<boolean>;
 }
@@ -62,6 +64,9 @@ export function comparisonText(setup: ComparisonSetup, frames: Pair<FrameNumber>
     contrast: contrast && {
       side: contrast.side,
       role: contrast.role,
+      parts: mapPair(contrast.claims, (claims, side) =>
+        contrast.isHeadline ? [sides[side].headline(claims).text] : claims.map((claim) => sides[side].sentences([claim]).text),
+      ),
       times: timesOf(contrast, sides[1]),
       isHeadline: mapPair(contrast.claims, (claims, side) => saySame([claims, headlines[side]])),
       sentences: mapPair(contrast.claims, (claims, side) => sides[side][contrast.isHeadline ? 'headline' : 'sentences'](claims)),

@@ -1,16 +1,16 @@
 /** The scenes of the lesson that is made from a comparison: its set-up, and its result. It moves the session's playhead. */
 import { BOOKMARKS_KEPT, type Bookmark } from '#scenario';
 import { lastBoot, lastCommonFrame, type Session } from '#session';
-import { type FrameNumber, mapPair, type Pair } from '#sim';
+import { type FrameNumber, mapPair, type Pair, type Side } from '#sim';
 import type { ComparedOutcome } from '#view/compare';
 import { type RowStory, rowStory, sceneRows } from '#view/narrator';
 import { commandSentences, premisesAt, sharedPremises, stateSentences } from '#view/narrator/commands';
 import { commandScenesOf } from '#view/narrator/range';
 import type { NarratedRun } from '#view/step';
-import { type Catalogue, sentenceOf } from '#view/text';
+import type { Catalogue } from '#view/text';
 import { changedSide, sideConditions } from '../../../compare/conditions.ts';
 import { comparisonFor } from '../../../compare/controller.ts';
-import { outcomeHeadline, ruleHeadline } from '../../../compare/headline.ts';
+import { caveatsOf, outcomeHeadline, ruleHeadline, statedContrast } from '../../../compare/headline.ts';
 import { outcomeFrames, outcomesAt } from '../../../compare/outcomes.ts';
 import { CONDITIONS } from '../../../compare/text/index.ts';
 import { type SlideText, withinLimits } from '../../../playback/narration/scenes/lesson-source.ts';
@@ -36,9 +36,9 @@ export async function comparedScenes(session: Session, text: Catalogue): Promise
   if (!isAtHarm && !isAtOutcome) await comparison.showOutcome();
   const [first, second] = shown();
   const words = withinLimits(resultText(open, shown(), text));
-  const { remark } = outcomesAt(open, shown(), text);
-  // The commands after an obstacle are not compared.
-  const end = remark?.type === 'inconclusive' ? remark.before[0] + 1 : first;
+  const { remark, contrast } = outcomesAt(open, shown(), text);
+  // The set-up names an obstacle only if the result is about it, and never the commands after it.
+  const end = remark?.type === 'inconclusive' ? remark.before[0] + Number(contrast === undefined) : first;
   // A scene names a step of the first run alone. If the second is further than that step implies, the next step covers it.
   const { versusStep, bookmarks } = session.store.getState();
   if (versusStep !== null && second > open.alignment.settledPairAt(0, first)[1]) await session.runTo(first + 1);
@@ -107,18 +107,21 @@ function setUpOf(open: OpenComparison, outcome: FrameNumber, text: Catalogue): r
     ...stateSentences(run, frame, text, sharedPremises(premisesAt(run, frame), otherPremises)),
     ...options,
   ]);
-  return [{ frame, ...withinLimits({ name: title || fallback, note }, question) }];
+  const asked = comparedTitle(session, text) ?? '';
+  return [{ frame, ...withinLimits({ name: title || (!hasSameCommands && fitsHeading(asked) ? asked : fallback), note }, question) }];
 }
 
 /** The question is about the outcome, so it needs the commands that are still to come, unless they are too many to read. */
 function laterCommands(run: NarratedRun, after: FrameNumber, outcome: FrameNumber, text: Catalogue): string {
-  const told = (commandScenesOf(run)?.all() ?? []).flatMap(({ commands }) =>
-    commandSentences(
-      run,
-      commands.filter(({ frame }) => frame > after && frame <= outcome),
-      text,
-    ),
-  );
+  // Changes of the network are told scene by scene, but the writes of several scenes share a sentence.
+  const groups: RowStory['given'][number][][] = [];
+  for (const { commands } of commandScenesOf(run)?.all() ?? []) {
+    const own = commands.filter(({ frame }) => frame > after && frame <= outcome);
+    const last = own[0]?.command.type === 'request' ? groups.at(-1) : undefined;
+    if (last === undefined) groups.push(own);
+    else last.push(...own);
+  }
+  const told = groups.flatMap((commands) => commandSentences(run, commands, text));
   const [first, ...others] = told;
   if (first === undefined || told.length > MOST_LATER_COMMANDS) return '';
   // Before the first election, the slide has nothing that the commands could follow.
@@ -132,7 +135,7 @@ function openStory(run: NarratedRun, outcome: FrameNumber, text: Catalogue): Row
   const open = possible.find(({ isOpen }) => isOpen) ?? possible.at(-1);
   // The result may be about any request, so the slide begins at an earlier one if it can still name all later commands.
   const earlier = stories.slice(0, open === undefined ? 0 : stories.indexOf(open));
-  const asking = earlier.filter(({ given }) => given.some(({ command }) => command.type === 'request'));
+  const asking = earlier.filter(({ given }) => given.some(({ command }) => command.type === 'request' || command.type === 'write-every'));
   return asking.find(({ setUp }) => setUp !== undefined && laterCommands(run, setUp, outcome, text) !== '') ?? open;
 }
 
@@ -142,42 +145,46 @@ function resultText(open: OpenComparison, frames: Pair<FrameNumber>, text: Catal
     const { text: consequence, detail } = ruleHeadline(open.rule, undefined, true, text);
     return { name: open.rule[text.language].title, note: sentences([consequence, detail]) };
   }
-  const outcome = withEndings(open, frames, text);
-  const { contrast, remark } = outcome;
-  const { text: headline, detail } = outcomeHeadline(open, outcome, text);
-  if (contrast === undefined && remark?.type !== 'inconclusive') return sharedResult(outcome, sideConditions(open, text), headline, text);
-  // The second run is the one that the lecturer has changed, so its result is the news.
-  if (contrast?.side === 0 && remark === undefined && fitsHeading(detail)) return { name: detail, note: headline };
-  if (fitsHeading(headline)) return { name: headline, note: detail };
-  return { name: briefHeading(outcome, sideConditions(open, text)[1], text), note: sentences([headline, detail]) };
-}
-
-/** Heads a slide whose sentences are too long for that. */
-function briefHeading({ contrast, hasViolation, sharedHeadline }: ComparedOutcome, condition: string, text: Catalogue): string {
-  const { situation: words } = text;
-  if (contrast === undefined) return text.compare.label;
-  const headings = [
-    contrast.times && words.insteadOf(contrast.times.second.text, contrast.times.first),
-    contrast.role === 'other-violation' && hasViolation[0] !== hasViolation[1] && words.oneViolation,
-    contrast.role === 'other-history' && sharedHeadline && words.otherWay,
-    CONDITIONS[text.language].effect(condition),
-  ];
-  return headings.find((heading) => heading && fitsHeading(heading)) || words.differ;
-}
-
-/** The contrast names only the first difference. A slide also says how a run ends, if its picture would not match that sentence alone. */
-function withEndings(open: OpenComparison, frames: Pair<FrameNumber>, text: Catalogue): ComparedOutcome {
   const outcome = outcomesAt(open, frames, text);
-  const { contrast, headlines, hasViolation } = outcome;
-  // The ending would only repeat the fate of a request.
-  if (contrast === undefined || contrast.role === 'other-verdict' || outcome.remark !== undefined) return outcome;
+  const { text: headline, detail } = outcomeHeadline(open, outcome, text);
+  const { remark } = outcome;
+  const isLate = remark?.type === 'inconclusive' && remark.lateSide !== undefined;
+  const contrasted = isLate ? undefined : contrastResult(open, outcome, frames, text);
+  if (contrasted !== undefined) return contrasted;
+  if (remark?.type !== 'inconclusive') return sharedResult(outcome, sideConditions(open, text), headline, text);
+  return fitsHeading(headline) ? { name: headline, note: detail } : { name: text.compare.label, note: sentences([headline, detail]) };
+}
+
+/** Takes the first heading that fits. The second run is the one that the lecturer has changed, so its result is the news. */
+function contrastResult(open: OpenComparison, outcome: ComparedOutcome, frames: Pair<FrameNumber>, text: Catalogue): SlideText | undefined {
+  const { contrast, hasViolation, sharedHeadline, headlines, remark } = outcome;
+  if (contrast === undefined) return undefined;
+  const { role, times, parts } = contrast;
+  const { situation: words, screen } = text;
   const terms = mapPair(open.comparison.sessions, (session, side) => highestTerm(session.frame(frames[side])));
-  const sentences = mapPair(contrast.sentences, (sentence, side) => {
-    const hasMoreToSay = hasViolation[side === 0 ? 1 : 0] || terms[side] - Math.min(...terms) >= REPETITION.terms;
-    const addsEnding = hasMoreToSay && !hasViolation[side] && !contrast.isHeadline[side];
-    return addsEnding ? sentenceOf(text.screen.sentences([sentence.text, headlines[side].text])) : sentence;
+  const told = mapPair(statedContrast(contrast, sideConditions(open, text), text), (own, side) => {
+    // The contrast names only the first difference, which would not explain a picture of many further terms.
+    const addsEnding = terms[side] - Math.min(...terms) >= REPETITION.terms && !contrast.isHeadline[side] && !hasViolation[side];
+    return addsEnding && remark === undefined && (role === 'other-time' || role === 'other-leader') ? [...own, headlines[side].text] : own;
   });
-  return { ...outcome, contrast: { ...contrast, sentences } };
+  const noteOf = (side: Side, from: number): string =>
+    screen.sentences([...told[side].slice(from), ...told[side === 0 ? 1 : 0], ...caveatsOf(open, outcome, text)]);
+  const ofSide = (side: Side): SlideText => ({ name: told[side][0] ?? '', note: noteOf(side, 1) });
+  const ofRun = (side: Side): SlideText => ({
+    name: CONDITIONS[text.language].inRun(side === 1, parts[side][0] ?? ''),
+    note: noteOf(side, 1),
+  });
+  const over = (name: string): SlideText => ({ name, note: noteOf(contrast.side, 0) });
+  const slides =
+    role === 'other-violation'
+      ? [ofSide(contrast.side), ofRun(contrast.side), hasViolation[0] !== hasViolation[1] && over(words.oneViolation)]
+      : [
+          ofSide(1),
+          times && over(words.insteadOf(times.second.text, times.first)),
+          ...[ofSide(0), ofRun(1), ofRun(0)],
+          role === 'other-history' && sharedHeadline && over(words.otherWay),
+        ];
+  return slides.find((slide) => slide && fitsHeading(slide.name)) || over(words.differ);
 }
 
 /** Says what both runs did. Their headlines can still differ in a detail, such as which node has won. */

@@ -48,13 +48,13 @@ export function droppedReplies({ run, to }: SceneScope, { entry, appended }: Req
 }
 
 /** Returns the message in which a follower passed the request on, as it was when it was sent. */
-export function forwardOf({ run }: SceneScope, { frame }: RequestFate): Flight | undefined {
+export function forwardOf({ run }: Pick<SceneScope, 'run'>, { frame }: RequestFate): Flight | undefined {
   const isForward = ({ sentIn, message: { type } }: Flight): boolean => sentIn === frame && (type === 'MsgProp' || type === 'MsgReadIndex');
   return run.frame(frame).flights.find(isForward);
 }
 
 /** Says that the request never reached the leader to which a follower passed it on. */
-export function lostForwarding(scope: SceneScope, fate: RequestFate): Candidate {
+export function lostForwarding(scope: Pick<SceneScope, 'run' | 'to' | 'frame'>, fate: RequestFate): Candidate {
   const { run, to } = scope;
   const forward = forwardOf(scope, fate);
   if (forward === undefined || fate.entry !== undefined) return undefined;

@@ -27,5 +27,8 @@ export const COMPARISONS_EN: Clauses<ComparisonFacts> = {
   'no-snapshot': ({ nodes }) => `${some(nodes)} installed no snapshot`,
   'committed-entry': ({ index, term }) => `The committed entry ${index} is from term ${term}`,
   value: ({ key, value }) => (value === undefined ? `The key ${key} has no value` : `The value of ${key} is ${value}`),
+  'too-early': ({ request }, names) => `${names.request(request)} arrived before the first leader was elected`,
+  'commit-order': ({ request, later, hasWaited }, names) =>
+    `${names.request(request)} was committed ${hasWaited ? `only together with ${names.request(later)}` : `before ${names.request(later)} arrived`}`,
   'not-requested': ({ request, isRepeat }, names) => `${names.request(request)} was ${isRepeat ? 'requested less often' : 'not requested'}`,
 };

@@ -11,6 +11,7 @@ import { majority, share } from './majorities.ts';
 
 const VERDICTS: Readonly<Record<Verdict, readonly [one: string, many?: string]>> = {
   committed: ['is committed', 'are committed'],
+  acknowledged: ['is committed and acknowledged'],
   awaited: ['is committed, but the client is still waiting'],
   unconfirmed: ['is committed, but the client got no response'],
   uncommitted: ['is not committed', 'are not committed'],

@@ -25,6 +25,11 @@ export const COMPARISONS_ZH: Clauses<ComparisonFacts> = {
   'no-snapshot': ({ nodes }) => tight(`${some(nodes)} 没有安装快照`),
   'committed-entry': ({ index, term }) => `已提交的条目 ${index} 属于任期 ${term}`,
   value: ({ key, value }) => (value === undefined ? `${key} 没有值` : `${key} 的值是 ${value}`),
+  'too-early': ({ request }, names) => tight(`${names.request(request)} 到达时，第一位领导者尚未选出`),
+  'commit-order': ({ request, later, hasWaited }, names) =>
+    tight(
+      `${names.request(request)} ${hasWaited ? `等到 ${names.request(later)} 提交时才一并提交` : `在 ${names.request(later)} 到达之前就已提交`}`,
+    ),
   'not-requested': ({ request, isRepeat }, names) =>
     tight(isRepeat ? `请求 ${names.request(request)} 的次数较少` : `没有请求 ${names.request(request)}`),
 };

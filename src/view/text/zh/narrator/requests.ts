@@ -9,6 +9,7 @@ import { majority, share } from './majorities.ts';
 
 const VERDICTS: Readonly<Record<Verdict, string>> = {
   committed: '已提交',
+  acknowledged: '已提交，客户端也得到了响应',
   awaited: '已提交，但客户端仍在等待',
   unconfirmed: '已提交，但客户端没有得到响应',
   uncommitted: '未提交',
