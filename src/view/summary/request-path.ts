@@ -127,7 +127,7 @@ function holds({ nodes }: Frame, id: NodeId, { index, term }: EntryId): boolean 
 }
 
 /** In the other phases, a leader still commits the entries that it has, so the request's own parts say more. */
-const WITHOUT_LEADER: readonly Phase[] = ['no-majority', 'timeout', 'election'];
+const WITHOUT_LEADER: readonly Phase[] = ['no-majority', 'still-heard', 'timeout', 'election'];
 
 /** Whatever a request did while no leader served, it was waiting for the end of that outage. Adjacent phases become one part. */
 function withOutage(path: readonly PathPart[], phase: OutagePart, node: NodeId): PathPart[] {

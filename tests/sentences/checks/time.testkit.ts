@@ -56,6 +56,12 @@ function scanOutages(run) {
   return outages;
 }
 
+/** The leader runs, and at least one of its links to another node is not cut. */
+const isHeardLeader =
+  ({ nodes, links }) =>
+  ({ id, state, health, paused }) =>
+    state === 'StateLeader' && health === 'up' && !paused && links.filter(({ from, cut }) => from === id && cut).length < nodes.length - 1;
+
 function areOutages(run, { count, time, shares, isOver }) {
   const all = scanOutages(run).filter(({ endStep = Infinity }) => endStep > run.from && (!isOver || endStep <= run.to));
   const shareOf = (kind) => shares.find((share) => share.kind === kind)?.length ?? 0;
@@ -69,6 +75,7 @@ function areOutages(run, { count, time, shares, isOver }) {
     time - shareOf('stall') === during(() => true) &&
     shareOf('stall') <= sum(all.map(({ start, stall = start }) => start - stall)) &&
     shareOf('no-majority') === during((frame) => !hasMajority(run, frame)) &&
+    shareOf('still-heard') <= during((frame) => serverAt(run, frame) === undefined && frame.nodes.some(isHeardLeader(frame))) &&
     shareOf('transfer') === during((frame) => serverAt(run, frame)?.leadTransferee > 0) &&
     shareOf('first-commit') === during((frame) => serverAt(run, frame)?.leadTransferee === 0)
   );
@@ -155,7 +162,8 @@ export const TIME_CHECKS = {
     serverAt(run, run.last) !== undefined,
   'client-stalled': (run, { node, time }) =>
     steadyRequests(run).some(({ call, step }) => {
-      const isEnd = ({ event }) => (event.type === 'call-timeout' || event.type === 'retry') && event.call === call;
+      const isAnswered = ({ calls }) => calls.some((each) => each.call === call && each.status === 'answered');
+      const isEnd = (frame) => (['call-timeout', 'retry'].includes(frame.event.type) && frame.event.call === call) || isAnswered(frame);
       const end = run.frames.find(isEnd);
       const hasWaited = time === undefined ? run.calls.get(call).status === 'pending' : end?.time - run.frames[step].time === time;
       const leader = run.leaders.findLast(({ won }) => won <= (end ?? run.last).number);

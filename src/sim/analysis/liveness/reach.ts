@@ -5,7 +5,7 @@
 import type { MessageType } from '#raft';
 import type { Frame, NodeView } from '../../frame.ts';
 import type { ClusterSetup } from '../../setup.ts';
-import { Channels, isBlocked, isRunning, linkBetween } from './channels.ts';
+import { Channels, isBlocked, isRunning, linkBetween, mayPass } from './channels.ts';
 import { isMajorityFor, waitsForSnapshot } from './voters.ts';
 
 /** `serving`: a running leader can commit new writes. `no-leader`: none can, although the links connect a majority. */
@@ -73,6 +73,19 @@ export class Reach {
     // A leader that has been removed refuses writes, except in the paper, where it goes on until the change is committed.
     const isMember = [conf.voters, conf.votersOutgoing, conf.learners].some((ids) => ids.includes(id));
     return state === 'StateLeader' && (isMember || this.#setup.membership === 'paper') && this.canGetAcknowledgements(node);
+  }
+
+  /** True if a leader's heartbeats reach every node that could win an election, so that none of them times out. */
+  isStillHeard(): boolean {
+    const running = this.#frame.nodes.filter(isRunning);
+    const heartbeat = this.#setup.algorithm === undefined ? 'MsgHeartbeat' : 'MsgApp';
+    const isHeardBy = ({ id, term, conf }: NodeView, node: NodeView): boolean =>
+      node.term <= term && [...conf.voters, ...conf.votersOutgoing].includes(node.id) && mayPass(this.#frame, id, node.id, heartbeat);
+    const isVoter = ({ id, conf }: NodeView): boolean => conf.voters.includes(id) || conf.votersOutgoing.includes(id);
+    return running.some(
+      (leader) =>
+        leader.state === 'StateLeader' && running.every((node) => isHeardBy(leader, node) || !isVoter(node) || !this.canGetVotes(node)),
+    );
   }
 
   /** `leader` is set if one serves. */

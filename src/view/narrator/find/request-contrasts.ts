@@ -19,24 +19,36 @@ export function requestContrasts(ranges: Pair<Range>, requests: readonly Request
   const pairs = inBoth(requests);
   const earlySide = (pair: Pair<RequestFate>) =>
     SIDES.find((side) => isEarly(ranges[side], pair[side]) && pair[1 - side]?.refused === undefined);
-  const early = pairs.filter((pair) => earlySide(pair) !== undefined);
+  const failedAlone = pairs.filter(([ours, theirs]) => (ours.committed === undefined) !== (theirs.committed === undefined));
   const isStale = (pair: Pair<RequestFate>): number => Number(pair.some(({ answered }) => answered?.isStale));
   const ranked = pairs.toReversed().sort((a, b) => isStale(b) - isStale(a));
   return ranked.flatMap((pair): readonly Contrast[] => {
     const side = earlySide(pair);
-    // Such a request shows only that the first election took longer, and so do the reads that miss it.
+    // Such a request shows only that the first election took longer.
     if (side !== undefined) {
       const claims = mapPair(pair, (request, own): readonly Claim[] => [
         own === side ? { type: 'too-early', request } : resultOf(ranges[own], request),
       ]);
       return [{ role: 'other-leader', side, claims }];
     }
-    const missesWrite = ([write]: Pair<RequestFate>): boolean => write.kind.type === 'write' && keyOf(write) === keyOf(pair[0]);
-    if (pair.every(({ kind, answered }) => kind.type === 'read' && answered?.result.ok && !answered.isStale) && early.some(missesWrite))
+    // A read that misses an earlier write only repeats that write's fate.
+    const missesWrite = ([write]: Pair<RequestFate>): boolean =>
+      write.kind.type === 'write' && keyOf(write) === keyOf(pair[0]) && write.frame < pair[0].frame;
+    if (
+      pair.every(({ kind, answered }) => kind.type === 'read' && answered?.result.ok && !answered.isStale) &&
+      failedAlone.some(missesWrite)
+    )
       return [];
     const claims = mapPair(pair, (fate, own) => explainedResult(ranges[own], fate, pair[own === 0 ? 1 : 0]));
     return [{ role: 'other-verdict', side: pair[0].answered?.isStale ? 0 : 1, claims }];
   });
+}
+
+/** A slower run may also have refused an early request, which a contrast of times must not hide. */
+export function withEarlyRequest(contrast: Contrast, ofRequests: readonly Contrast[]): Contrast {
+  const early = ofRequests.find(({ claims, side }) => claims[side][0]?.type === 'too-early');
+  if (early === undefined) return contrast;
+  return { ...contrast, claims: mapPair(contrast.claims, (own, side) => (side === early.side ? [...own, ...early.claims[side]] : own)) };
 }
 
 function isEarly({ summary: { leaders } }: Range, { refused }: RequestFate): boolean {

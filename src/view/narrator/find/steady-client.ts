@@ -1,5 +1,5 @@
 /** Finds a steady client that waits for a replaced leader, and so feels far more than the cluster's outage. */
-import { type ClientCall, type Frame, isRunning, isSteadyWrite, leaderOf } from '#sim';
+import { type ClientCall, type Frame, isRunning, isSteadyWrite, leaderOf, paceOf } from '#sim';
 import type { Candidate } from '../claims/claim.ts';
 import type { Range } from './range.ts';
 
@@ -13,10 +13,15 @@ export function stalledClient({ run, scene, from, to, frame, summary, previousSt
   };
   const traits = { type: 'client-stalled', covers: ['stall'], isPoint: true } as const;
   for (let step = to; step > previousStep; step -= 1) {
-    const { event, time } = run.frame(step);
-    if (event.type !== 'call-timeout' && event.type !== 'retry') continue;
-    const call = stalledIn(run.frame(step - 1));
-    if (call?.call === event.call) return { ...traits, node: call.node, time: time - call.askedAt };
+    const { event, time, calls } = run.frame(step);
+    const before = run.frame(step - 1);
+    const call = calls === before.calls ? undefined : stalledIn(before);
+    if (call === undefined) continue;
+    const hasGivenUp = (event.type === 'call-timeout' || event.type === 'retry') && event.call === call.call;
+    // An old leader that answers within the longest timeout has cost the client no more than a failover does.
+    const isLate = time - call.askedAt > 2 * paceOf(run.setup()).election;
+    const isAnswered = calls.some(({ call: id, status }) => id === call.call && status === 'answered');
+    if (hasGivenUp || (isLate && isAnswered)) return { ...traits, node: call.node, time: time - call.askedAt };
   }
   const call = stalledIn(frame);
   return call && { ...traits, node: call.node, time: undefined };

@@ -31,6 +31,7 @@ export const TIME_PARTS_EN: Readonly<Record<Share['kind'], (places: Places) => s
   'no-majority': () => 'without a majority',
   transfer: () => 'for the transfer',
   stall: () => 'while the leader waited for its disk',
+  'still-heard': () => 'while a leader that could not commit was still heard',
   timeout: () => 'waiting for a timeout',
   election: () => 'for the election',
   'first-commit': () => 'for the first commit',

@@ -33,6 +33,7 @@ export const TIME_PARTS_ZH: typeof TIME_PARTS_EN = {
   'no-majority': () => '没有可用的多数派',
   transfer: () => '用于转移领导权',
   stall: () => '用于等待领导者的磁盘',
+  'still-heard': () => '发生在无法提交的领导者仍在发送心跳期间',
   timeout: () => '用于等待选举超时',
   election: () => '用于选举',
   'first-commit': () => '用于首次提交',

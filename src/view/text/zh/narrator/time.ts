@@ -51,7 +51,7 @@ export const TIME_CLAIMS_ZH: Clauses<TimeFacts> = {
   'client-stalled': ({ node, time }) =>
     time === undefined
       ? `持续写入的客户端仍在等待旧领导者${ref.node(node)}`
-      : `持续写入的客户端等了旧领导者${ref.node(node)} ${duration(time)} 才放弃`,
+      : `持续写入的客户端为等待旧领导者${ref.node(node)} 花了 ${duration(time)}`,
   'own-disk-last': ({ node, commit, time }) =>
     `提交用了 ${duration(commit)}，但响应要等${ref.node(node)} 自己刷盘，在 ${duration(time)} 后才到达`,
   'first-leader': ({ time }) => `第一个领导者在 ${duration(time)} 后当选`,
