@@ -63,7 +63,8 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       test.slow();
       const cluster = new ClusterPage(page);
       await cluster.open(`#calm-election?step=60${parameters}`, 'learn');
-      await cluster.stayPaused();
+      // In Present, a command does not start playback.
+      if (name !== 'a projector') await cluster.stayPaused();
       expect(await movesDuring(page, [() => cluster.choose('client', 'Steady writes')], new RegExp(`^(${COMMANDS})`))).toEqual([]);
       const switchOn = async () => {
         await cluster.choose('faults', 'Random faults');
