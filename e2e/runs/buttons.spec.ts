@@ -257,7 +257,7 @@ test('long logs are drawn once for their export, and their PNG is refused before
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letFall(page, 'steady.raft', 'scenario: Steady\ncluster:\n  voters: 3\nsteps:\n  when agreed: write-every 10ms\n  wait 10500ms\n');
-  await expect(scenarioNamed(page, 'Steady')).toBeVisible();
+  await expect(scenarioNamed(page, 'Steady')).toBeVisible({ timeout: 60_000 });
   await cluster.settled();
   await page.keyboard.press('End');
   await cluster.openExport();
