@@ -16,7 +16,6 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
   node: {
     learned: (before, now) => `t${before}→${now}`,
     learnedName: (before, now) => `任期刚从 ${before} 更新为 ${now}`,
-    notMember: '不是成员',
     drew: (millis) => `超时 ${millis} ms`,
     left: (millis) => `${millis} ms`,
   },
