@@ -133,8 +133,11 @@ function isInherited(run, request, { node }) {
 
 function isReplaced(run, request, { entry }) {
   return stepsOf(run).some(({ number, event: { node } }) => {
-    const before = entryOf(run, request, run.node(node, number - 1));
-    const after = before && entryOn(run.node(node, number), before.index);
+    // A retried request can have several entries in one log, so the one at the replaced index counts.
+    const earlier = run.node(node, number - 1);
+    const before = earlier && entryOn(earlier, entry.index);
+    if (!before || !run.isEntryOf(request, before)) return false;
+    const after = entryOn(run.node(node, number), entry.index);
     return isSame(after, entry) && entry.term !== before.term && run.node(node, number).term > before.term;
   });
 }
