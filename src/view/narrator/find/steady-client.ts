@@ -1,5 +1,6 @@
 /** Finds a steady client that waits for a replaced leader, and so feels far more than the cluster's outage. */
-import { type ClientCall, type Frame, isRunning, isSteadyWrite, leaderOf, paceOf } from '#sim';
+import type { NodeId } from '#raft';
+import { type ClientCall, type Frame, type FrameNumber, isRunning, isSteadyWrite, leaderOf, nodeOf, paceOf } from '#sim';
 import type { Candidate } from '../claims/claim.ts';
 import type { Range } from './range.ts';
 
@@ -7,8 +8,11 @@ export function stalledClient({ run, scene, from, to, frame, summary, previousSt
   if (scene === undefined || summary.steady === undefined) return undefined;
   const stalledIn = (then: Frame): ClientCall | undefined => {
     const leader = leaderOf(then);
+    // A stale leader of an earlier term has replaced no one.
+    const isReplaced = (node: NodeId, askedIn: FrameNumber): boolean =>
+      leader !== undefined && leader.id !== node && leader.term > (nodeOf(run.frame(askedIn).nodes, node)?.term ?? 0);
     const isStalled = ({ status, attempts, node, askedIn }: ClientCall): boolean =>
-      status === 'pending' && attempts === 1 && node !== leader?.id && isSteadyWrite(run.frame(askedIn));
+      status === 'pending' && attempts === 1 && isReplaced(node, askedIn) && isSteadyWrite(run.frame(askedIn));
     return isRunning(leader) ? then.calls.find(isStalled) : undefined;
   };
   const traits = { type: 'client-stalled', covers: ['stall'], isPoint: true } as const;
