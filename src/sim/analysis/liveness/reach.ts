@@ -82,10 +82,11 @@ export class Reach {
     const isHeardBy = ({ id, term, conf }: NodeView, node: NodeView): boolean =>
       node.term <= term && [...conf.voters, ...conf.votersOutgoing].includes(node.id) && mayPass(this.#frame, id, node.id, heartbeat);
     const isVoter = ({ id, conf }: NodeView): boolean => conf.voters.includes(id) || conf.votersOutgoing.includes(id);
-    return running.some(
-      (leader) =>
-        leader.state === 'StateLeader' && running.every((node) => isHeardBy(leader, node) || !isVoter(node) || !this.canGetVotes(node)),
-    );
+    const isHeard = (leader: NodeView): boolean => {
+      const rivals = running.filter((node) => node !== leader && isVoter(node) && this.canGetVotes(node));
+      return rivals.length > 0 && rivals.every((node) => isHeardBy(leader, node));
+    };
+    return running.some((node) => node.state === 'StateLeader' && isHeard(node));
   }
 
   /** `leader` is set if one serves. */
