@@ -54,3 +54,13 @@ test('a request that has touched Manual has no time', () => {
     ),
   ).toEqual([]);
 });
+
+test('a partition that is healed at the same instant causes no outage, although a write waits for its commit', () => {
+  const run = led(THREE)
+    .give({ type: 'partition', groups: [[1], [2, 3]] })
+    .write('7')
+    .give({ type: 'heal-all' })
+    .wait(300_000);
+  expect(run.world.head.calls[0].status).toBe('answered');
+  expect(outagesBetween(run.run, 0, run.world.head.number)).toEqual([]);
+});

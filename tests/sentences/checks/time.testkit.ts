@@ -48,12 +48,19 @@ function scanOutages(run) {
     } else if (open && takesWrites) {
       const { index, term } = lastEntryOf(leader);
       const hasCommitted = leader.commit > run.node(leader.id, frame.number - 1).commit;
-      if (!hasCommitted && leader.commit < index && term === leader.term) continue;
+      if (frame.time > open.start && !hasCommitted && leader.commit < index && term === leader.term) continue;
       Object.assign(open, { end: frame.time, endStep: frame.number });
       open = undefined;
     }
   }
   return outages;
+}
+
+/** True if an outage has ended in the range, and a client was active during it. Even a short one is then news. */
+export function endsFeltOutage(run) {
+  const isFelt = ({ start, endStep }) =>
+    run.frames[endStep].steady?.every > 0 || run.requests.some(({ step }) => step <= endStep && run.frames[step].time >= start);
+  return scanOutages(run).some((outage) => outage.endStep > run.from && outage.end > outage.start && isFelt(outage));
 }
 
 /** The leader runs, and at least one of its links to another node is not cut. */
