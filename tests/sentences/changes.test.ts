@@ -6,6 +6,7 @@ import { withScenes } from '../../src/view/narrator/tests/demonstrations.testkit
 import { HISTORY_EN } from '../../src/view/text/en/narrator/history.ts';
 import { changesIn, differencesOf } from './changes-oracle.testkit.ts';
 import { changingRun, comparisonOf } from './changing-runs.testkit.ts';
+import { endsFeltOutage } from './checks/time.testkit.ts';
 import { ordinaryRun } from './random-runs.testkit.ts';
 import { sceneOutcomes } from './scenes.testkit.ts';
 import { secondHalfRun } from './second-half-runs.testkit.ts';
@@ -36,7 +37,8 @@ function problemsOfScene({ told, evidence }, changes) {
   const isFull = further.length >= SCENE_POLICY.room.changes || caption.length - headline.length + 1 >= SCENE_POLICY.room.sentences;
   const untold = changes.filter((change) => !tells(isFull ? claimsOf(told) : flattened(caption), change));
   const isFallback = headline.length === 1 && ['led-throughout', 'leads'].includes(headline[0].type);
-  const gained = changesIn(evidence, 0).length === 0 ? further.filter(({ type }) => PLAIN.includes(type)) : [];
+  const isNeedless = ({ type }) => PLAIN.includes(type) && !(type === 'outages' && endsFeltOutage(evidence));
+  const gained = changesIn(evidence, 0).length === 0 ? further.filter(isNeedless) : [];
   return [
     ...(isFallback && changes.length > 0 ? [`The fallback hides ${JSON.stringify(changes)}`] : []),
     ...untold.map((change) => `${JSON.stringify(change)} is not among ${caption.map(({ type }) => type)}`),
@@ -48,9 +50,10 @@ function problemsOfScene({ told, evidence }, changes) {
 test('every important change of a scene is told truly, and a quiet scene gains no sentence', () => {
   const kinds = new Set();
   // Few scenes end during a lag, or have a repeated request or a node that is added during a partition, so the last runs of each list supply these.
+  // Run 192 repairs a fault at the same instant, 240 has a failed transfer, 105 an unsent write without a majority, and 449 a write with two entries.
   const runs = [
-    ...[...seeds(36), 68, 89].map((seed) => [changingRun, seed]),
-    ...[...seeds(21), 31, 1_378].map((seed) => [secondHalfRun, seed]),
+    ...[...seeds(36), 68, 89, 192].map((seed) => [changingRun, seed]),
+    ...[...seeds(21), 31, 105, 240, 449, 1_378].map((seed) => [secondHalfRun, seed]),
   ];
   const problems = runs.flatMap(([makeRun, seed]) =>
     scenesOf(makeRun, seed).flatMap((scene) => {
@@ -102,8 +105,8 @@ function problemsOfComparison(comparison) {
 test('no comparison calls an important difference a detail, and its claims are true', async () => {
   const problems = [];
   let contrasts = 0;
-  // In the last two runs, a former leader fails its pre-votes, and one command is a demotion in only one run.
-  for (const seed of [...seeds(21), 473, 485]) {
+  // In the last three runs, different terms fail equally often, a former leader fails its pre-votes, and one command is a demotion in only one run.
+  for (const seed of [...seeds(21), 336, 473, 485]) {
     const comparison = await comparisonOf(seed);
     if (comparison === undefined) continue;
     if (comparison.sentences !== undefined) contrasts += 1;

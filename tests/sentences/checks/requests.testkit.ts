@@ -143,7 +143,8 @@ function isReplaced(run, request, { entry }) {
 }
 
 function isSuperseded(run, request, { isAtIndex }) {
-  const copies = run.last.nodes.flatMap((node) => entryOf(run, request, node) ?? []);
+  // A retried request can have several entries in one log.
+  const copies = run.last.nodes.flatMap(({ log }) => entriesOf(log).filter((entry) => run.isEntryOf(request, entry)));
   const hasRival = (own) => run.commits.some(({ entry }) => entry.index === own.index && entry.term !== own.term);
   return isDoomed(run, request) && (hasTwin(run, request) || copies.length === 0 || copies.some((own) => hasRival(own) === isAtIndex));
 }

@@ -1,8 +1,9 @@
 /** Decides whether the claims of two runs say the same. It compares their facts, so the answer does not depend on a language. */
 import { decodeRequest } from '#node';
-import type { Entry } from '#raft';
+import type { Entry, Term } from '#raft';
 import type { Half, Pair } from '#sim';
-import type { LeadershipEnd } from '../../summary/facts.ts';
+import type { LeadershipEnd, LostCampaigns } from '../../summary/facts.ts';
+import { MOST_LISTED_TERMS } from '../../text/claim-parts.ts';
 import { duration } from '../../text/duration.ts';
 import type { Claim, Traits } from './claim.ts';
 import type { Request } from './requests.ts';
@@ -32,6 +33,8 @@ const SAID: Readonly<Record<string, (fact: never) => unknown>> = {
   write: (write: Request | Entry) => ('kind' in write ? askedBy(write) : operationOf(write)),
   entry: operationOf,
   end: ({ cause, term, by }: LeadershipEnd) => (cause === 'later-term' ? [term, by] : cause),
+  campaigns: ({ node, terms, preVotes, denial }: LostCampaigns) => [node, terms.length, terms.at(-1), preVotes, denial],
+  terms: (terms: readonly Term[]) => (terms.length > MOST_LISTED_TERMS ? terms.length : terms),
   time: duration,
   copies: counts,
   reached: counts,

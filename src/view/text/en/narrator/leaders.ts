@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { LeaderFacts, SilenceCause } from '../../../narrator/claims/leaders.ts';
 import type { Clauses } from '../../../narrator/claims/wording.ts';
 import type { Leadership, LeadershipEnd } from '../../../summary/facts.ts';
-import { MOST_NAMED_WINS } from '../../claim-parts.ts';
+import { MOST_LISTED_TERMS, MOST_NAMED_WINS } from '../../claim-parts.ts';
 import { duration, list, oneOf, times, verb } from '../free-play/phrases.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
@@ -122,5 +122,7 @@ export const LEADERS_EN: Clauses<LeaderFacts> = {
   },
   'several-campaigned': ({ nodes, count }) => `${some(nodes)} campaigned ${count} times without success`,
   'failed-terms': ({ terms }) =>
-    terms.length > 3 ? `${terms.length} terms had no leader` : `There was no leader in ${verb(terms, 'term', 'terms')} ${list(terms)}`,
+    terms.length > MOST_LISTED_TERMS
+      ? `${terms.length} terms had no leader`
+      : `There was no leader in ${verb(terms, 'term', 'terms')} ${list(terms)}`,
 };

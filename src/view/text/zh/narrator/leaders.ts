@@ -3,7 +3,7 @@ import type { NodeId } from '#raft';
 import type { LeaderFacts, SilenceCause } from '../../../narrator/claims/leaders.ts';
 import type { Clauses } from '../../../narrator/claims/wording.ts';
 import type { Leadership, LeadershipEnd } from '../../../summary/facts.ts';
-import { MOST_NAMED_WINS } from '../../claim-parts.ts';
+import { MOST_LISTED_TERMS, MOST_NAMED_WINS } from '../../claim-parts.ts';
 import { duration, oneOf } from '../free-play/phrases.ts';
 import { ref } from '../names.ts';
 import { some } from '../reasons.ts';
@@ -108,5 +108,6 @@ export const LEADERS_ZH: Clauses<LeaderFacts> = {
     return `${ref.node(node)} ${attempts.join('，')}，没有成功${denial === undefined ? '' : `：${DENIALS[denial]}`}`;
   },
   'several-campaigned': ({ nodes, count }) => tight(`${some(nodes)} 竞选了 ${count} 次，没有成功`),
-  'failed-terms': ({ terms }) => (terms.length > 3 ? `有 ${terms.length} 个任期没有领导者` : `任期 ${terms.join('、')} 没有领导者`),
+  'failed-terms': ({ terms }) =>
+    terms.length > MOST_LISTED_TERMS ? `有 ${terms.length} 个任期没有领导者` : `任期 ${terms.join('、')} 没有领导者`,
 };
