@@ -134,7 +134,11 @@ const NOTES: NoteWords = {
     },
     'No node stopped itself',
   ],
-  DiskLost: [(noted) => `${who(noted)} lost ${its(noted)} ${verb(noted.nodes, 'disk', 'disks')}, and cannot run`, 'No node lost its disk'],
+  DiskLost: [
+    (noted) =>
+      `${who(noted)} lost ${its(noted)} ${verb(noted.nodes, 'disk, and can rejoin only as a new member', 'disks, and can rejoin only as new members')}`,
+    'No node lost its disk',
+  ],
   NothingToDamage: [(noted) => `the disk of ${who(noted)} had no such data, so nothing was damaged`, 'No damage missed its target'],
   RequestRepeated: [
     ({ count, last }, names) =>

@@ -82,7 +82,7 @@ const NOTES: NoteWords = {
     },
     '没有节点自行停止',
   ],
-  DiskLost: [(noted) => `${who(noted)} 的磁盘已丢失，因此无法运行`, '没有节点丢失磁盘'],
+  DiskLost: [(noted) => `${who(noted)} 的磁盘已丢失，只能作为新成员重新加入`, '没有节点丢失磁盘'],
   NothingToDamage: [(noted) => `${who(noted)} 的磁盘上没有这样的数据，因此没有任何东西被损坏`, '没有落空的损坏操作'],
   RequestRepeated: [
     ({ count, last }, names) =>
