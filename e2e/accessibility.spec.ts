@@ -34,11 +34,11 @@ test('axe finds nothing to complain about on the stage', async ({ page }) => {
   await lookAtTheStage(page, EN, axeIn(['dark', 'high contrast', 'high contrast, dark']));
 });
 
-test('axe finds nothing to complain about in the panels', async ({ page }) => {
+test('axe finds nothing to complain about in the panels', { tag: '@long' }, async ({ page }) => {
   await lookAtThePanels(page, EN, axeAndTextSize());
 });
 
-test('axe finds nothing to complain about in menus, dialogs and other windows', { tag: '@windows' }, async ({ page }) => {
+test('axe finds nothing to complain about in menus, dialogs and other windows', { tag: ['@windows', '@long'] }, async ({ page }) => {
   const look = axeAndTextSize();
   await lookAtTheDialogs(page, EN, look);
   await lookElsewhere(page, EN, look);

@@ -202,9 +202,9 @@ test('a challenge announces what a command caused', async ({ page }) => {
   await expect(page.getByRole('status').filter({ hasText: /votes for node 1/ })).toHaveCount(1);
 });
 
-test('the run plays the answer; a wrong guess has its reply, can be looked at again, and the lesson goes on by itself', async ({
-  page,
-}) => {
+test('the run plays the answer; a wrong guess has its reply, can be looked at again, and the lesson goes on by itself', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto('./?lesson=lessons/02-election');
   const lesson = lessonOf(page);
   await lesson.getByRole('button', { name: /^Node 1, / }).click();

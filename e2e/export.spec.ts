@@ -111,7 +111,7 @@ test('the dialog names the current view, and a video keeps that view from its fi
   expect(await cluster.frame()).toBe(352);
 });
 
-test('the stage and every other view as pictures of their own, and a film', async ({ page }) => {
+test('the stage and every other view as pictures of their own, and a film', { tag: '@long' }, async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
   const svg = (await take(cluster, 'Download SVG')).bytes.toString();
   expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');

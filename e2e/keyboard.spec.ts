@@ -33,7 +33,7 @@ function pressedOn({ keyboard }: Page): ReadonlySet<string> {
   return pressed;
 }
 
-test('every key of the map does what the map says', async ({ page }) => {
+test('every key of the map does what the map says', { tag: '@long' }, async ({ page }) => {
   test.setTimeout(120_000);
   const pressed = pressedOn(page);
   const cluster = new ClusterPage(page);

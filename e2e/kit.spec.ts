@@ -90,7 +90,7 @@ test('a message has one label in the ring and in the diagram, and the legend fol
   await expect(page.locator('[data-arrow][data-tip^="AppendEntries from node"]').first()).toBeAttached();
 });
 
-test('Code shows the failing handler, its call and its state together, and no green verdict', async ({ page }) => {
+test('Code shows the failing handler, its call and its state together, and no green verdict', { tag: '@long' }, async ({ page }) => {
   await page.goto('./#?screen=code&exercise=two-votes');
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   await lab(page).showCall.click({ timeout: 120_000 });

@@ -226,7 +226,7 @@ for (const { width, height, locale } of sampleOf(PHONES, 2)) {
   test.describe(`a finger on ${width}x${height}`, () => {
     test.use({ locale, viewport: { width, height }, hasTouch: true, isMobile: true });
 
-    test('finds every button large enough and whole, in every panel and dialog', async ({ page }) => {
+    test('finds every button large enough and whole, in every panel and dialog', { tag: '@long' }, async ({ page }) => {
       const text = await catalogueOf(locale === 'zh-CN' ? 'zh' : 'en');
       const look: Look = async (state, on) => expect.soft(await hardToTouch(on), state).toEqual([]);
       await lookAtThePanels(page, text, look);

@@ -243,7 +243,9 @@ test('Play at the end of the run says what to do instead, until the user does it
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } });
 
-  test('a replay can be paused and resumed, also after a step, and Deliver all returns after the last command', async ({ page }) => {
+  test('a replay can be paused and resumed, also after a step, and Deliver all returns after the last command', { tag: '@long' }, async ({
+    page,
+  }) => {
     const cluster = new ClusterPage(page);
     const play = page.locator('[data-part="play"]');
     const deliverAll = page.getByRole('button', { name: 'Deliver all', exact: true });

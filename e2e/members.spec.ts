@@ -36,7 +36,7 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
 });
 
 for (const address of ['#calm-election?step=58', '#etcd-put?view=cluster']) {
-  test(`in ${address}, one more press makes a new node a working member`, async ({ page }) => {
+  test(`in ${address}, one more press makes a new node a working member`, { tag: '@long' }, async ({ page }) => {
     const cluster = new ClusterPage(page);
     await cluster.open(address, 'learn');
     await cluster.show('cluster');

@@ -36,7 +36,7 @@ test('in Present, the key skips to the outcome of a crash', async ({ page }) => 
   await expect(summary(page)).toContainText(`Node ${leader} (term 1, crashed), then node`);
 });
 
-test('with both switches on, writes are acknowledged, a fault comes, and a reload replays them', async ({ page }) => {
+test('with both switches on, writes are acknowledged, a fault comes, and a reload replays them', { tag: '@long' }, async ({ page }) => {
   test.slow();
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');

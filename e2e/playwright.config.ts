@@ -1,7 +1,7 @@
 /** Journeys in a real browser, on the built product. `npm test` builds it first; `npx playwright test -c e2e` alone needs dist/. */
 import { defineConfig } from 'playwright/test';
 import { launchOptions, shortLived, windowlessOptions } from '../scripts/testing/find-browser.mjs';
-import { OMITTED_TESTS } from '../scripts/testing/omitted-in-ci.ts';
+import { OMITTED_TAGS, OMITTED_TESTS } from '../scripts/testing/omitted-in-ci.ts';
 import './support/scenario-text.mjs';
 
 /** The server takes the first free port from this one on. */
@@ -43,10 +43,15 @@ export default defineConfig({
   projects: [
     {
       name: 'chromium',
-      grepInvert: WINDOWS,
+      grepInvert: [WINDOWS, ...OMITTED_TAGS],
       use: { browserName: 'chromium', launchOptions: shortLived(windowlessOptions()) },
     },
-    { name: 'windows', grep: WINDOWS, use: { browserName: 'chromium', launchOptions: shortLived(launchOptions()) } },
+    {
+      name: 'windows',
+      grep: WINDOWS,
+      grepInvert: [...OMITTED_TAGS],
+      use: { browserName: 'chromium', launchOptions: shortLived(launchOptions()) },
+    },
   ],
   webServer: {
     command: `node ../scripts/start.mjs --no-open --no-build --port=${FIRST_PORT}`,

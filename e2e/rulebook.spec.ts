@@ -150,7 +150,7 @@ test('the page plays and answers while a search is running, and cancelling it is
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toHaveCount(0);
 });
 
-test('what is not found is said plainly, with how much was tried', async ({ page }) => {
+test('what is not found is said plainly, with how much was tried', { tag: '@long' }, async ({ page }) => {
   await open(page);
   await openSearch(page);
   await page.getByRole('combobox', { name: 'Search for' }).selectOption('a stale read');

@@ -4,7 +4,7 @@ import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
 
 for (const [preset, scenes] of sampleOf(Object.entries({ fifty: 4, 'leader-crash': 8 }), 2)) {
-  test(`→ while ${preset} opens slowly loses no scene`, async ({ page }) => {
+  test(`→ while ${preset} opens slowly loses no scene`, { tag: '@long' }, async ({ page }) => {
     test.slow();
     const cluster = new ClusterPage(page);
     const devtools = await page.context().newCDPSession(page);

@@ -59,7 +59,9 @@ for (const { name, viewport, parameters, key } of sampleOf(SCREENS, 2)) {
       expect(await waiting.count()).toBeGreaterThan(4);
     });
 
-    test('steady writes and random faults move neither the ring nor the commands, once the chart has its strip', async ({ page }) => {
+    test('steady writes and random faults move neither the ring nor the commands, once the chart has its strip', { tag: '@long' }, async ({
+      page,
+    }) => {
       test.slow();
       const cluster = new ClusterPage(page);
       await cluster.open(`#calm-election?step=60${parameters}`, 'learn');

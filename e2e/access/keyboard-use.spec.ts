@@ -28,7 +28,9 @@ async function tabAndPress(target: Locator, key: string = 'Tab'): Promise<void> 
   await target.page().keyboard.press('Enter');
 }
 
-test('every item of a menu that opens a panel gives it the focus, and closing the panel returns the focus', async ({ page }) => {
+test('every item of a menu that opens a panel gives it the focus, and closing the panel returns the focus', { tag: '@long' }, async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
   const panel = page.locator('[data-part="side"]');
   const opened = [];

@@ -1,4 +1,5 @@
 /** The live region says what the narration shows, throughout playback. The clock is the test's. */
+import { sampleOf } from '#testkit/sample';
 import { EN } from '#view/text';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { transport } from '../support/controls.ts';
@@ -62,11 +63,13 @@ async function stopClock(page: Page): Promise<void> {
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1_000));
 }
 
-for (const [name, viewport, screen] of [
+const SCREENS = [
   ['the laboratory', { width: 1366, height: 641 }, ''],
   ['a phone', { width: 390, height: 664 }, ''],
   ['Present', { width: 1024, height: 768 }, '&screen=present'],
-]) {
+];
+
+for (const [name, viewport, screen] of sampleOf(SCREENS, 3)) {
   test(`${name}: a replay speaks its headlines and the sentences for which it waits, and nothing that is not shown`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.clock.install();

@@ -34,7 +34,7 @@ test('stepping by events stops at a question, and the lecture goes on from there
   await press(page, 'PageDown', 'A vote');
 });
 
-test('Page Down returns to the slide once a changed run has shown its outcome', async ({ page }) => {
+test('Page Down returns to the slide once a changed run has shown its outcome', { tag: '@long' }, async ({ page }) => {
   await press(page, 'End', 'Heartbeats');
   await page.keyboard.type('1k');
   await press(page, 'Space', 'has taken over');

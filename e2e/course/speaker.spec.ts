@@ -24,7 +24,7 @@ async function presentSlide(page) {
   await expect(link(page)).toBeVisible();
 }
 
-test('the speaker window tells a story, keeps its notes, and closes it', { tag: '@windows' }, async ({ page, context }) => {
+test('the speaker window tells a story, keeps its notes, and closes it', { tag: ['@windows', '@long'] }, async ({ page, context }) => {
   await presentSlide(page);
   const opened = context.waitForEvent('page');
   await page.keyboard.press('n');

@@ -91,7 +91,7 @@ export function testGeometry({ engine, width, height, isZoomed }: (typeof WINDOW
 
     if (engine === CHROMIUM) return;
 
-    test('an export and a slide look as they do in Chromium', async ({ page }) => {
+    test('an export and a slide look as they do in Chromium', { tag: '@long' }, async ({ page }) => {
       const drawn = await pictures(screen);
       const expected = await reference(drawn.size);
       for (const name of ['exported', 'diagram']) {

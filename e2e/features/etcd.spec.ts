@@ -59,7 +59,7 @@ async function openCluster(page: Page): Promise<ClusterPage> {
   return cluster;
 }
 
-test('a database is filled, and brought back, by what is typed', async ({ page }) => {
+test('a database is filled, and brought back, by what is typed', { tag: '@long' }, async ({ page }) => {
   const cluster = await openCluster(page);
   const terminals = new Terminals(page);
   await terminals.type('for i in 1 2 3 4 5 6 7; do dd if=/dev/zero bs=1024 count=24 | etcdctl put big; done', 'database space exceeded');
@@ -90,9 +90,9 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   await expectNoViolation(page, ['light', 'dark'], 'etcd');
 });
 
-test('a watch at a member that is cut off ends, and a new one hears of what was put meanwhile; looking back shows what stood there', async ({
-  page,
-}) => {
+test('a watch at a member that is cut off ends, and a new one hears of what was put meanwhile; looking back shows what stood there', {
+  tag: '@long',
+}, async ({ page }) => {
   const cluster = await openCluster(page);
   const terminals = new Terminals(page);
   await terminals.type('etcdctl put city Berlin', 'OK');
@@ -241,7 +241,7 @@ test('on a phone, a command takes the whole row, and one without etcdctl gets a 
   await expect(workbenchOf(page).getByRole('group', { name: 'Members' })).toBeVisible();
 });
 
-test('a new node says that it must become a member, and then starts', async ({ page }) => {
+test('a new node says that it must become a member, and then starts', { tag: '@long' }, async ({ page }) => {
   const cluster = new ClusterPage(page);
   // Later, a member has crashed, and etcd refuses to add one.
   await page.goto('./?view=cluster&tab=cluster#etcd-put?step=150');
@@ -279,7 +279,7 @@ test('a click on a revision selects the entry that made it', async ({ page }) =>
 test.describe('in Present', () => {
   test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
 
-  test('racing transactions show both commands, both results and the store; the presenter can type', async ({ page }) => {
+  test('racing transactions show both commands, both results and the store; the presenter can type', { tag: '@long' }, async ({ page }) => {
     const cluster = new ClusterPage(page);
     await cluster.open('#etcd-txn', 'learn');
     await page.keyboard.press('p');

@@ -45,7 +45,7 @@ async function winnersIn(question: Locator): Promise<readonly number[]> {
   return rows.flatMap(({ down, rank }, at) => (!down && votes(rank) > rows.length / 2 ? [at + 1] : []));
 }
 
-test('homework is written by mouse, answered on a phone, and graded by replay', async ({ page, browser }) => {
+test('homework is written by mouse, answered on a phone, and graded by replay', { tag: '@long' }, async ({ page, browser }) => {
   test.slow();
   await authorElectionLesson(page);
   await button(createPanel(page), 'Add to an assignment').click();

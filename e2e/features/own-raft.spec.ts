@@ -161,7 +161,9 @@ test('typed keys go to the editor, the draft survives a reload, and a link with 
   await expect(verdict(page)).toBeHidden();
 });
 
-test('a syntax error and an exception mark their line, an endless loop ends, and Check can be cancelled', async ({ page }) => {
+test('a syntax error and an exception mark their line, an endless loop ends, and Check can be cancelled', { tag: '@long' }, async ({
+  page,
+}) => {
   await open(page);
   const withStatement = (statement: string) => write(page, REFERENCE.replace('this.lastApplied = 0;', statement));
   await withStatement('const = 1;');
@@ -183,7 +185,7 @@ test('a syntax error and an exception mark their line, an endless loop ends, and
   await expect(page.getByText('Cancelled.')).toBeVisible();
 });
 
-test('a check that ends in a syntax error takes the earlier verdicts away', async ({ page }) => {
+test('a check that ends in a syntax error takes the earlier verdicts away', { tag: '@long' }, async ({ page }) => {
   await open(page);
   const passed = page.locator('li[data-state="passed"]');
   await write(page, REFERENCE);
@@ -216,7 +218,7 @@ test('Run works although scripts of the sandbox are aborted twice', async ({ pag
 test.describe('with the service worker', () => {
   test.use({ serviceWorkers: 'allow', savesData: false });
 
-  test('the course opens an exercise offline, where Check and Run work', async ({ page, context }) => {
+  test('the course opens an exercise offline, where Check and Run work', { tag: '@long' }, async ({ page, context }) => {
     const site = await StaticSite.open('/lab/');
     const cluster = new ClusterPage(page);
     await page.goto(`${site.url}?layout=lab`);
@@ -236,7 +238,7 @@ test.describe('with the service worker', () => {
   });
 });
 
-test('Check and Run work in Firefox', async () => {
+test('Check and Run work in Firefox', { tag: '@long' }, async () => {
   const executablePath = findFirefox();
   // biome-ignore lint/suspicious/noSkippedTests: Firefox is optional, except in CI.
   test.skip(executablePath === undefined && !process.env.CI, 'Firefox is not installed; try npm test -- --install-engines.');

@@ -48,7 +48,7 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
   expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
 });
 
-test('the commit rule is changed, and the violation is stepped through in a fresh profile', async ({ page, browser }) => {
+test('the commit rule is changed, and the violation is stepped through in a fresh profile', { tag: '@long' }, async ({ page, browser }) => {
   test.setTimeout(600_000);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = new ClusterPage(page);

@@ -48,7 +48,9 @@ test('the terminal of a stopped member says that its command waits for Play', as
   await expect(terminal).toContainText(/^n\d stopped · waits for Play/);
 });
 
-test('on a phone, the user’s own command gets the whole width, and a long one leaves its output in view', async ({ page }) => {
+test('on a phone, the user’s own command gets the whole width, and a long one leaves its output in view', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#etcd-watch');
   await page.getByRole('radio', { name: 'n3' }).check({ force: true });

@@ -35,7 +35,7 @@ test('the start of a lesson, and the preview of a draft', async ({ page }) => {
   await expectInSight(page, teach(page).preview);
 });
 
-test('the way to a program’s mistake', async ({ page }) => {
+test('the way to a program’s mistake', { tag: '@long' }, async ({ page }) => {
   await page.goto('./#?screen=code&exercise=two-votes');
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   const toMistake = page.getByRole('button', { name: 'Step to the mistake' });

@@ -32,7 +32,7 @@ const SIZES = [
   { width: 800, height: 480 },
 ];
 
-test('each parameter has its effect in a large and in a small frame', async ({ page, firstVisit }) => {
+test('each parameter has its effect in a large and in a small frame', { tag: '@long' }, async ({ page, firstVisit }) => {
   for (const [i, [address, shown, absent]] of CASES.entries()) {
     await firstVisit(`embed=1${address}`, async () => {
       // Each case loads at one size and is then resized to the other.

@@ -40,7 +40,7 @@ async function article(page: Page, addresses: readonly string[], gap = 0): Promi
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 640 }, hasTouch: true });
 
-  test('a reader tries a command by touch, sees its outcome, and returns', async ({ page }) => {
+  test('a reader tries a command by touch, sees its outcome, and returns', { tag: '@long' }, async ({ page }) => {
     const [figure] = await article(page, ['&controls=step,scrub,play,act#leader-crash']);
     const start = await settledStep(figure);
     const picture = figure.locator('[data-part="picture"]');

@@ -41,7 +41,7 @@ async function laterParts(page: Page): Promise<readonly string[]> {
   );
 }
 
-test('each part that comes later is refused once: the run goes on, and the second try works', async ({ page }) => {
+test('each part that comes later is refused once: the run goes on, and the second try works', { tag: '@long' }, async ({ page }) => {
   const parts = await laterParts(page);
   expect(parts.length).toBeGreaterThan(50);
   const asked = new Map<string, number>();
@@ -87,9 +87,9 @@ test('what only some runs need is refused once, too: another language, many grou
   expect(cameAgain).toEqual(expect.arrayContaining(['multi-raft-engine', 'program', 'zh']));
 });
 
-test('without a network a panel says so in its place, the run goes on, and a button fetches it when the network is back', async ({
-  page,
-}) => {
+test('without a network a panel says so in its place, the run goes on, and a button fetches it when the network is back', {
+  tag: '@long',
+}, async ({ page }) => {
   const files = /\/assets\/|\?probe=/;
   await page.route(files, (route) => (/(index|runtime|first)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
   const cluster = new ClusterPage(page);

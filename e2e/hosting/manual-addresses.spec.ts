@@ -93,7 +93,7 @@ test('every address in the manual opens what the manual says', async ({ page, fi
   }
 });
 
-test('links from the manual into the page open their run or screen without a notice', async ({ page, firstVisit }) => {
+test('links from the manual into the page open their run or screen without a notice', { tag: '@long' }, async ({ page, firstVisit }) => {
   const sources = readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? readFileSync(`docs/${name}`, 'utf8') : []));
   const links = new Set(sources.flatMap((source) => source.match(/(?<=\]\(http:\/\/127\.0\.0\.1:8090\/)[^)]+/g) ?? []));
   expect(links.size).toBeGreaterThan(10);

@@ -14,7 +14,7 @@ async function openManual(page: Page, linkName: string): Promise<Page> {
   return manual;
 }
 
-test('Help opens the manual in both languages, on a phone, and offline', async ({ page, context }) => {
+test('Help opens the manual in both languages, on a phone, and offline', { tag: '@long' }, async ({ page, context }) => {
   const site = await StaticSite.open('/course/lab/');
   site.dropsExtensions = true;
   const failedRequests: string[] = [];

@@ -28,7 +28,7 @@ function databases(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => (await indexedDB.databases()).map(({ name = '' }) => name).sort());
 }
 
-test('an election, a crash, a reload, Share and Present all work', async ({ cluster }) => {
+test('an election, a crash, a reload, Share and Present all work', { tag: '@long' }, async ({ cluster }) => {
   const { page } = cluster;
   const leader = await cluster.leaderId();
   await page.keyboard.press(String(leader));

@@ -10,7 +10,7 @@ const ROUNDS = 3;
 
 test.use({ reducedMotion: 'reduce' });
 
-for (let seed = FIRST_SEED; seed < FIRST_SEED + sampleSize(8, 2); seed += 1) {
+for (let seed = FIRST_SEED; seed < FIRST_SEED + sampleSize(8, 1); seed += 1) {
   test(`random moves keep the latest work and its workers, seed ${seed}`, async ({ page }) => {
     await new ClusterPage(page).open('#calm-election?step=60', 'learn');
     const user = new Wanderer(page, seed);

@@ -252,7 +252,7 @@ test('a new cluster with the paper’s algorithm has snapshots, with or without 
   }
 });
 
-test('long logs are drawn once for their export, and their PNG is refused before that', async ({ page }) => {
+test('long logs are drawn once for their export, and their PNG is refused before that', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 641 });
   const cluster = new ClusterPage(page);
   await cluster.open();

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { Random } from '#raft';
-import { sampleSize } from '#testkit/sample';
+import { sampleOf, sampleSize } from '#testkit/sample';
 import { EN } from '#view/text';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { transport } from '../support/controls.ts';
@@ -232,7 +232,7 @@ test('Pause moves no message at the end of a hold, also if a command has started
   await user.pause(user.pictureAfterHold());
 });
 
-for (const [position, place] of PLACES.entries()) {
+for (const [position, place] of sampleOf([...PLACES.entries()], 3)) {
   for (let round = 0; round < sampleSize(3, 1); round += 1) {
     const seed = Number(process.env.FLOTILLA_SEED ?? 1) + position + round * PLACES.length;
     test(`${place.name}: Pause, Back and commands after time has passed (seed ${seed})`, async ({ page }) => {

@@ -49,7 +49,7 @@ test('in a comparison, a request arrives on both sides before their nodes decide
   await expect(arrows).toHaveCount(2);
 });
 
-test('in a first visit, a full tally lasts as long as its headline, and no headline returns', async ({ page }) => {
+test('in a first visit, a full tally lasts as long as its headline, and no headline returns', { tag: '@long' }, async ({ page }) => {
   await page.goto('./');
   await expect(page.getByText('is its election timer').first()).toBeVisible();
   const seen = await page.evaluateHandle(() => {

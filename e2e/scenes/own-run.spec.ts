@@ -27,7 +27,7 @@ test('a received link opens at its last scene, lists the others, and replays the
   await expect(listOf(page)).toContainText('x=7 is committed.', PLAYED);
 });
 
-test('a link with a title opens before the first command, and Next scene leads on', async ({ page, context }) => {
+test('a link with a title opens before the first command, and Next scene leads on', { tag: '@long' }, async ({ page, context }) => {
   const title = '<b>Lecture 5</b> & faults';
   const sender = new ClusterPage(page);
   await sender.open(DEMONSTRATION, 'learn');
@@ -54,7 +54,7 @@ test('on a phone, the scene’s number opens the list', async ({ page }) => {
   await expect(listOf(page).getByText(/x=9 survives/)).toBeInViewport();
 });
 
-test('on a phone, a long reason takes the line of the user’s own commands, and the picture stays', async ({ page }) => {
+test('on a phone, a long reason takes the line of the user’s own commands, and the picture stays', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 664 });
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=60', 'learn');

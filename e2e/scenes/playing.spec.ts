@@ -50,7 +50,7 @@ async function openFile(page: Page, source: string, title: string): Promise<Clus
   return cluster;
 }
 
-test('a file’s later scene is not told after a command, and after Undo, Play ends on it', async ({ page }) => {
+test('a file’s later scene is not told after a command, and after Undo, Play ends on it', { tag: '@long' }, async ({ page }) => {
   const cluster = await openFile(page, NOTES, 'The leader crashes');
   const { narration, play } = transport(page);
   await cluster.button('Write a value').click();
@@ -72,7 +72,7 @@ test('a bookmark without a note leaves the scenes of a built-in scenario in plac
   await expect(transport(page).narration).toContainText('Scene 1/6');
 });
 
-test('a discarded write is whole and in sight under its headline, in a long log', async ({ page }) => {
+test('a discarded write is whole and in sight under its headline, in a long log', { tag: '@long' }, async ({ page }) => {
   await openFile(page, LONG_LOG, 'A long log');
   await page.keyboard.press('End');
   await transport(page).play.click();

@@ -18,6 +18,8 @@ test('the default tier leaves out only files that exist, and every test of a rea
 test('CI omits only files that exist, and none about stored work, released formats or the WAL', () => {
   const isEssential = (path) => /\/(storage|work|released|wal)\//.test(path);
   expect(Object.keys(REASONS_TO_OMIT).filter((path) => !existsSync(path) || isEssential(path))).toEqual([]);
+  const withLongTests = filesUnder('e2e', /\.ts$/).filter((path) => readFileSync(path, 'utf8').includes("'@long'"));
+  expect(withLongTests.map((path) => path.replaceAll('\\', '/')).filter(isEssential)).toEqual([]);
 });
 
 test('only the launcher runs a real etcd or etcdctl', () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeLink, encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { LIMITS } from '#sim';
+import { sampleOf } from '#testkit/sample';
 import { playedOnce } from '#testkit/scenario/played';
 import { playedPreset } from '#testkit/scenario/played-preset';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
@@ -164,7 +165,7 @@ test('another seed is another run of the same preset, and undo goes back to the 
   expect(shown(session)).toEqual(before);
 });
 
-test.each(PRESETS.map(({ id }) => id))('preset %s opens at its first scene with the rest of its story ahead', async (id) => {
+test.each(sampleOf(PRESETS, 3).map(({ id }) => id))('preset %s opens at its first scene with the rest of its story ahead', async (id) => {
   const { session } = await openTestSession();
   await session.openPreset(id);
   const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
