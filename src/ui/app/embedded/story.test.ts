@@ -104,6 +104,18 @@ test('Reset takes back all commands, and pauses at the step of the first', async
   expect((await known()).isChanged).toBe(false);
 });
 
+test('Redo returns to where the reader was, and only a command that is given again plays again', async () => {
+  const { session, known, outcomes } = await openFigure('#calm-election?step=60');
+  const crash = () => session.act({ type: 'crash', node: 1 });
+  const counts = [];
+  for (const move of [crash, () => session.undo(), () => session.redo(), () => session.undo(), crash]) {
+    await move();
+    await known();
+    counts.push(outcomes.length);
+  }
+  expect(counts).toEqual([1, 1, 1, 1, 2]);
+});
+
 test('a comparison plays to the outcomes of both runs, and replays from before their difference', async () => {
   const figure = await openFigure('#leader-crash?versus=preVote+on');
   const { session, known } = figure;

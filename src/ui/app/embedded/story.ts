@@ -1,5 +1,5 @@
 /** The story of a figure: its range, which is found anew whenever the run changes, and the way back from a reader's changes. */
-import type { Scenario } from '#scenario';
+import type { Act, Scenario } from '#scenario';
 import { delay, isSameRun, type Session } from '#session';
 import { frameAt } from '../../playback/timeline/compared-places.ts';
 import { comparisonState, cursorOf } from '../../state/comparison/comparison.ts';
@@ -52,6 +52,8 @@ export async function whenStoryIsKnown(session: Session): Promise<void> {
 export function followStory(session: Session, chosen: ChosenRange, onCommand: (range: StoryRange) => void): void {
   let followed: readonly unknown[] = [];
   let chosenForNextRun = chosen;
+  // Undo and Redo bring back the same objects, whereas a command makes a new one.
+  const knownActs = new WeakSet<Act>();
   const update = async (isLatest: () => boolean): Promise<void> => {
     await whenRunIsReady(session);
     if (!isLatest() || openedLesson() !== null) return;
@@ -66,7 +68,9 @@ export function followStory(session: Session, chosen: ChosenRange, onCommand: (r
     if (earlier === undefined) await goTo(session, Math.max(range.start, Math.min(range.end, placeShown(session))));
     const start = isChanged && versus === original.versus ? Math.min(range.start, earlier?.start ?? range.start) : range.start;
     story.set(session, { range: { ...range, start }, isCurrent: true, hasFixedStart: from !== undefined });
-    if (isChanged && !canRedo && versus === original.versus) onCommand(range);
+    const newActs = session.scenario().acts.filter((act) => !knownActs.has(act));
+    for (const act of newActs) knownActs.add(act);
+    if (isChanged && !canRedo && newActs.length > 0 && versus === original.versus) onCommand(range);
   };
   const follow = (): void => {
     const { runId, versus } = session.store.getState();
