@@ -9,13 +9,13 @@ import {
   isDiscarded,
   isDoomed,
   isDropped,
-  isInMessage,
   isInNoLog,
   isMajority,
   isOk,
   isRefused,
   isShare,
   isUncommitted,
+  messagesWith,
   ofRequest,
   statusOf,
   stepsOf,
@@ -201,7 +201,7 @@ function isUnacknowledged(run, request, { node }) {
 }
 
 function isStored(run, request, { nodes, isMinority, isDoomed: cannotCommit }) {
-  const isPlaced = areSame(run.holdersOf(request), nodes) && (nodes.length > 0 || isInMessage(run, request));
+  const isPlaced = areSame(run.holdersOf(request), nodes) && (nodes.length > 0 || messagesWith(run, request).length > 0);
   const isOnFew = !isMinority || run.last.nodes.some(({ conf }) => conf.voters.length > 0 && !isMajority(conf, (id) => nodes.includes(id)));
   return (hasTwin(run, request) || isPlaced) && isOnFew && isUncommitted(run, request) && (!cannotCommit || isDoomed(run, request));
 }

@@ -27,17 +27,14 @@ export function hasTwin(run, { call, kind }) {
 export const isUncommitted = (run, request) => hasTwin(run, request) || !isCommitted(run, request);
 export const isInNoLog = (run, request) => hasTwin(run, request) || run.holdersOf(request).length === 0;
 /** A node of a later term rejects the message, so that copy does not count. */
-export const isInMessage = (run, request) =>
-  run.last.flights.some(
-    ({ status, message }) =>
-      status !== 'lost' &&
-      message.type === 'MsgApp' &&
-      message.term >= run.node(message.to).term &&
-      message.entries.some((entry) => run.isEntryOf(request, entry)),
+export const messagesWith = (run, request) =>
+  run.last.flights.flatMap(({ status, message }) =>
+    status !== 'lost' && message.type === 'MsgApp' && message.entries.some((entry) => run.isEntryOf(request, entry)) ? message : [],
   );
+const canStillArrive = (run, request) => messagesWith(run, request).some(({ term, to }) => term >= run.node(to).term);
 export const isDiscarded = (run, request) =>
   hasTwin(run, request) ||
-  (isUncommitted(run, request) && isInNoLog(run, request) && !isInMessage(run, request) && !run.willRetry(request));
+  (isUncommitted(run, request) && isInNoLog(run, request) && !canStillArrive(run, request) && !run.willRetry(request));
 export const isEntryCommitted = (run, entry) => run.commits.some((each) => each.byLeader && isSame(each.entry, entry));
 
 export function isRefused(run, request) {

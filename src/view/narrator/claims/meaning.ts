@@ -27,6 +27,7 @@ const SAID: Readonly<Record<string, (fact: never) => unknown>> = {
   frame: nothing,
   instance: nothing,
   subject: nothing,
+  isOfCommand: nothing,
   request: askedBy,
   later: askedBy,
   requests: (requests: readonly Request[]) => requests.map(askedBy),
