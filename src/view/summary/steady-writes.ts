@@ -45,13 +45,22 @@ export class SteadyWrites {
     return ended.length === TELLING_WRITES || ended.some(({ answered }) => answered?.latency === undefined);
   }
 
+  /** Returns the first few writes that were sent after the step `from`, and have been acknowledged by this frame. */
+  firstSample(from: FrameNumber, frame: Frame): readonly RequestFate[] {
+    const first = countUpTo(this.all, from);
+    return acknowledgedBy(frame, this.all.slice(first, first + TELLING_WRITES));
+  }
+
   /** Returns the last few writes that were sent at the present speeds, and have been acknowledged by this frame. */
   sampleAt(frame: Frame): readonly RequestFate[] {
     const count = countUpTo(this.all, frame.number);
     const latest = factsBetween(this.all.slice(Math.max(0, count - SAMPLE - 1), count), this.speedChangeAt(frame.number), frame.number);
-    const acknowledged = latest.filter(({ answered }) => knownAt(answered, frame.number)?.latency !== undefined);
-    return acknowledged.slice(-SAMPLE).map((record) => fateAt(record, frame));
+    return acknowledgedBy(frame, latest).slice(-SAMPLE);
   }
+}
+
+function acknowledgedBy(frame: Frame, records: readonly RequestRecord[]): readonly RequestFate[] {
+  return records.filter(({ answered }) => knownAt(answered, frame.number)?.latency !== undefined).map((record) => fateAt(record, frame));
 }
 
 /** Returns the write of median latency. Of two in the middle it takes the faster, because the first after a pause can be slow. */

@@ -159,7 +159,9 @@ export const TIME_CHECKS = {
   'writes-take': (run, claim) => {
     const writes = acknowledgedWrites(run);
     const wasSo = claim.before === undefined || writes.some(({ askedAt, endedAt }) => endedAt - askedAt === claim.before);
-    return wasSo && writes.slice(-5).some((call) => tookThatLong(run, call, claim));
+    const latest = writes.slice(-5);
+    const isNear = ({ askedAt, endedAt }) => Math.max(endedAt - askedAt, claim.time) <= 1.2 * Math.min(endedAt - askedAt, claim.time);
+    return wasSo && latest.some(isNear) && (claim.isApproximate ? writes : latest).some((call) => tookThatLong(run, call, claim));
   },
   'writes-go-on': (run, { absences, wereStuck }) =>
     (!wereStuck || serverAt(run, run.frames[run.from]) === undefined) &&

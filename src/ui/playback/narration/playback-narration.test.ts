@@ -33,7 +33,10 @@ function withoutTheirEntry(session, shown) {
   });
 }
 
-test.each(sampleOf(PRESETS, 12))('$id: every headline can be read, and its entry is in sight during its hold', async ({ id }) => {
+// In the first scenario, the latency in the outcome must not follow the jitter.
+const IDS = new Set(['slow-leader-disk', ...sampleOf(PRESETS, 12).map(({ id }) => id)]);
+
+test.each([...IDS])('%s: every headline can be read, and its entry is in sight during its hold', async (id) => {
   const testSession = await openTestSession({ scheduler, fragment: `#${id}` });
   const shown = await playHeadlines(testSession);
   expect(unreadable(shown)).toEqual([]);

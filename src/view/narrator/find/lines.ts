@@ -135,7 +135,7 @@ function withLatencies(range: Range, lines: readonly Line[]): readonly Line[] {
     if (subject === 'steady') {
       const write = typicalWrite(range, range.to);
       const typical = write && writesTake(range, write);
-      return steadyTime(range) ?? (typical && { ...typical, shares: [] });
+      return steadyTime(range, false) ?? (typical && { ...typical, shares: [] });
     }
     const request = range.summary.requests.find((each) => each === subject);
     const time = request?.answered?.latency ?? 0;

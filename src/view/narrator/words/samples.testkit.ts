@@ -259,6 +259,7 @@ const VARIANTS = {
   ),
   'writes-take': [
     { time: 22_400, shares: [], isUnchanged: true },
+    { time: 80_000, before: 22_000, shares: [], isApproximate: true },
     { time: 3_640, shares: [share('disk', 2_650, [2], [3]), share('apply', 990, [1])] },
     { time: 80_000, before: 22_000, shares: [share('paused', 80_000, [1])] },
     { time: 90_000, shares: [share('unsent', 50_000, [2]), share('outage', 30_000)] },

@@ -37,9 +37,10 @@ export const TIME_CLAIMS_ZH: Clauses<TimeFacts> = {
   },
   'fate-took': ({ time }) => `响应在 ${duration(time)} 后到达`,
   'writes-take': (claim, names) => {
-    const { time, before, isUnchanged } = claim;
-    if (before !== undefined) return `一次写入的耗时从 ${duration(before)} 变为 ${duration(time)}${where(claim, names)}`;
-    return `一次写入${isUnchanged ? '仍然耗时约' : '耗时'} ${duration(time)}${where(claim, names)}`;
+    const { time, before, isUnchanged, isApproximate } = claim;
+    const figure = `${isUnchanged || isApproximate ? '约' : ''} ${duration(time)}`;
+    if (before !== undefined) return `一次写入的耗时从 ${duration(before)} 变为${figure}${where(claim, names)}`;
+    return `一次写入${isUnchanged ? '仍然' : ''}耗时${figure}${where(claim, names)}`;
   },
   'writes-go-on': ({ absences, wereStuck }) =>
     `${absences.length === 0 ? '' : `虽然少了${allAbsent(absences)}，`}持续写入${wereStuck ? '恢复了提交' : '照常进行'}`,
