@@ -67,7 +67,10 @@ test.skipIf(!existsSync(resolve(ROOT, '.git')))('--against checks out a commit a
   expect(stdout).toMatch(/^ {2}5 nodes, 3,000 events: commit index +(\d+) +\1 +1\.00 +1\.00-1\.00$/m);
 });
 
-test('the performance page names every benchmark', () => {
-  const page = readFileSync(resolve(ROOT, 'docs/performance.md'), 'utf8');
-  expect(BENCHMARKS.filter(({ name }) => !page.includes(`\`${name}\``) && !page.includes(`--only ${name}`))).toEqual([]);
+test('the help lists every benchmark, and the performance page describes only such', () => {
+  const names = BENCHMARKS.map(({ name }) => name);
+  const help = bench('--help').stdout.split(/[\s,]+/);
+  expect(names.filter((name) => !help.includes(name))).toEqual([]);
+  const described = readFileSync(resolve(ROOT, 'docs/performance.md'), 'utf8').match(/(?<=^`)[a-z-]+(?=`)/gm);
+  expect(described.filter((name) => !names.includes(name))).toEqual([]);
 });
