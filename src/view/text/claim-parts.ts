@@ -8,7 +8,7 @@ import type { Note, NoteKind } from '../summary/notes.ts';
 /** More leaders in between, or more faulty links, than this are only counted. */
 export const MOST_NAMED_WINS = 2;
 
-/** A sentence only counts more terms without a leader than these. */
+/** A sentence lists up to this many terms without a leader. If there are more, it gives only their number. */
 export const MOST_LISTED_TERMS = 3;
 export const MOST_NAMED_LINKS = 4;
 
