@@ -16,10 +16,10 @@ test('curl lines reach the simulated nodes, and a link keeps the response', asyn
   await expect(response).toHaveText('204 No Content');
   await line.blur();
   await page.keyboard.press('u');
-  await expect(async () => {
-    await curl('32380/city');
-    await expect(response).toHaveText('200 OK: Oslo', { timeout: 1_000 });
-  }).toPass();
+  // A GET takes no simulated time, so node 3 must have applied the write first.
+  await expect(page.getByRole('gridcell', { name: /Node 3 has applied: .*city=Oslo/ })).toBeVisible();
+  await curl('32380/city');
+  await expect(response).toHaveText('200 OK: Oslo');
   const link = await cluster.share();
   await page.goto('about:blank');
   await page.goto(link);
