@@ -26,7 +26,7 @@ export default defineConfig({
   workers: 2,
   // Of a whole journey, on a machine that also does something else; what does not come is told much sooner, by `expect`.
   timeout: 240_000,
-  expect: { timeout: 15_000 },
+  expect: { timeout: 30_000 },
   forbidOnly: true,
   reporter: [['list'], ['json', { outputFile: '../test-results/e2e.json' }]],
   use: {

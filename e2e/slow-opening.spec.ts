@@ -53,6 +53,12 @@ function recordUnrequestedFonts() {
   });
 }
 
+/** Runs in the page. Throttling slows the processor but not the timers, and a figure waits for its story for only a few seconds. */
+function extendDeadlines() {
+  const original = setTimeout;
+  window.setTimeout = (act, millis, ...args) => original(act, millis > 2_000 ? 20 * millis : millis, ...args);
+}
+
 const PHONE = { width: 390, height: 664 };
 const LINKS = [
   '#leader-crash?step=30',
@@ -68,6 +74,7 @@ for (const link of sampleOf(LINKS, 2)) {
     const page = await browser.newPage({ baseURL, viewport: PHONE, serviceWorkers: 'block' });
     await page.addInitScript(recordPlaces);
     await page.addInitScript(recordUnrequestedFonts);
+    await page.addInitScript(extendDeadlines);
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
     const placesWhenSettled = async () => {

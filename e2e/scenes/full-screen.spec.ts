@@ -107,12 +107,15 @@ test('Firefox stays in full screen when progress is saved and when Esc closes a 
     await page.evaluate(() => {
       const persist = navigator.storage.persist.bind(navigator.storage);
       navigator.storage.persist = () => Object.assign(window, { hasAsked: true }) && persist();
+      addEventListener('click', () => Object.assign(window, { wasClicked: true }), true);
     });
     const xdotool = (...args) => execFileSync(XDOTOOL, args, { env, timeout: 30_000 });
     const state = () => page.evaluate(() => ({ isFullScreen: document.fullscreenElement !== null, hasAsked: 'hasAsked' in window }));
     const progress = () => page.evaluate(() => localStorage.getItem('flotilla/course'));
     const id = `${xdotool('search', '--sync', '--onlyvisible', '--name', 'Flotilla')}`.split('\n')[0];
     xdotool('windowactivate', '--sync', id, 'mousemove', '--window', id, '8', '600', 'click', '1');
+    // Until the page has taken the focus, a key goes to the address bar.
+    await expect.poll(() => page.evaluate(() => 'wasClicked' in window && document.hasFocus())).toBe(true);
 
     xdotool('key', 'p');
     await expect.poll(state).toEqual({ isFullScreen: true, hasAsked: false });

@@ -118,21 +118,19 @@ test('a storage that becomes full in the middle of a run: people are told, and t
   await cluster.open();
   await cluster.elect();
   expect(await stored(page)).toBeGreaterThan(0);
+  // A command dismisses the notice, so the writes must come without one.
+  await cluster.choose('client', 'Steady writes');
+  await cluster.faster();
+  await cluster.pause();
   const head = await cluster.head();
   expect(await fill(page)).toBeGreaterThan(1_000_000);
   await expect(page.getByText(FULL)).toHaveCount(0);
-  await cluster.show('client');
-  await page.getByRole('textbox', { name: 'Key', exact: true }).fill('tide');
-  await page.getByRole('textbox', { name: 'Value', exact: true }).fill('high');
   await transport(page).play.click();
-  await expect(async () => {
-    await cluster.button('Send').click();
-    await expect(page.getByText(FULL)).toBeVisible({ timeout: 1_000 });
-  }).toPass({ timeout: 30_000 });
+  await expect(page.getByText(FULL)).toBeVisible();
+  await expect.poll(() => cluster.head()).toBeGreaterThan(head);
   const before = await cluster.head();
-  expect(before).toBeGreaterThan(head);
   await transport(page).play.or(transport(page).pause).waitFor();
   if (await transport(page).play.isVisible()) await transport(page).play.click();
-  await expect.poll(() => cluster.head(), { timeout: 30_000 }).toBeGreaterThan(before);
+  await expect.poll(() => cluster.head()).toBeGreaterThan(before);
   await expect(cluster.leader().first()).toBeVisible();
 });
