@@ -3,6 +3,9 @@ import { sitePairs } from '#sim';
 import { placeAnnotations } from '../stage/annotations.ts';
 import { extentOf, heightOf, placeOf, widthOf } from '../stage/index.ts';
 import { nodeSpace } from '../stage/node-space.ts';
+import { labelSizes } from '../stage/places/label-sizes.ts';
+import { placesOf } from '../stage/places/places-of.ts';
+import { slotWidth } from '../stage/places/slot.ts';
 import { contentAt, SIZES } from '../stage/plan/plan.testkit.ts';
 import { planStage } from '../stage/plan/plan-stage.ts';
 import { ringLayout } from '../stage/ring.ts';
@@ -50,15 +53,23 @@ function* ringsAt(size) {
       const drawn = drawnSites(setup, layout);
       const request = { sides: [], voters: [], sectors: [], links: [], placeSites: (...spaces) => placeSites(layout, ...spaces, drawn) };
       const about = `${setup.sites.map(({ name, nodes }) => `${name} ${nodes}`).join(' | ')}; sides ${sides.join(' | ')}`;
-      if (layout.rows === undefined) yield { about, layout, drawn, places: placeAnnotations(layout, nodeSpace(layout), request).sites };
+      const space = nodeSpace(layout);
+      if (layout.rows === undefined) yield { about, layout, drawn, space, places: placeAnnotations(layout, space, request).sites };
     }
   }
+}
+
+/** Returns the nodes whose client is left with less than its usual width by the labels in `space`. */
+function squeezedClients(layout, space) {
+  const [before, after] = [nodeSpace(layout), space].map((each) => placesOf(layout, { space: each }));
+  const roomOf = (places, node) => Math.min(labelSizes(layout.detail).clientWidth, slotWidth(places.clients(node, 1)[0]));
+  return range(1, layout.places.length).filter((node) => roomOf(after, node) < roomOf(before, node) - 1);
 }
 
 test.each(Object.entries(SIZES))(
   'on the stage of a %s, every name has a place at its own site, and no label covers another',
   (stage, size) => {
-    const problems = [...ringsAt(size)].flatMap(({ about, layout, drawn, places }) => {
+    const problems = [...ringsAt(size)].flatMap(({ about, layout, drawn, space, places }) => {
       const labels = [...places.names, ...places.trips];
       const isWithin = (area, { nodes }, margin) =>
         nodes.some((id, i) =>
@@ -73,6 +84,7 @@ test.each(Object.entries(SIZES))(
         // A low band with several sites keeps its names rather than all of its round trips.
         ...(places.trips.includes(undefined) && (stage === 'laptop' || layout.bands.length === 1) ? ['a round trip is missing'] : []),
         ...collisions(layout, labels.filter(Boolean)),
+        ...squeezedClients(layout, space).map((node) => `the client of node ${node} has lost its room`),
       ].map((problem) => `${about}: ${problem}`);
     });
     expect(problems).toEqual([]);
