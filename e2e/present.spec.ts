@@ -27,8 +27,7 @@ steps:
   step 90: beat "Calm"
 `;
 
-const shows = (page: Page, step: number, timeout = 15_000) =>
-  expect(page.locator('[data-settled]')).toHaveAttribute('data-frame', String(step), { timeout });
+const shows = (page: Page, step: number) => expect(page.locator('[data-settled]')).toHaveAttribute('data-frame', String(step));
 
 const scene = (page: Page, place: string, title: string) =>
   expect(transport(page).narration).toContainText(new RegExp(`^${title}.*${place}`));

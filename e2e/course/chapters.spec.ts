@@ -59,7 +59,7 @@ test('a figure stops at the substeps that its chapter names', async ({ page }) =
   await learn(figure).start.click();
   for (const channel of ['propc', 'readyc', 'advancec']) {
     if (channel !== 'propc') await figure.getByRole('button', { name: 'Next' }).click();
-    await expect(figure.locator(`[data-live] [data-channel="${channel}"]`)).toHaveAttribute('data-lit', 'true', { timeout: 15_000 });
+    await expect(figure.locator(`[data-live] [data-channel="${channel}"]`)).toHaveAttribute('data-lit', 'true');
   }
   await expect(figure.locator('[data-live]')).not.toContainText(/step \d/i);
 });
